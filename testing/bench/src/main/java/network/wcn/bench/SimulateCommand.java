@@ -12,6 +12,7 @@ import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.simulator.AbsenceSimulation;
 import network.wcn.simulator.ClockSimulation;
+import network.wcn.simulator.CombinedSimulation;
 import network.wcn.simulator.ConditionalSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
@@ -95,17 +96,26 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       description = "Simulate clocks that all jump ahead and are then corrected.")
   private boolean hasClockJumps;
 
+  @Option(
+      names = "--combined",
+      description =
+          "Simulate weeks of overlapping faults: absences, full and lost disks, migrations and"
+              + " clock steps. With --seeds 1, prints each fault and operation.")
+  private boolean hasCombinedFaults;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
     }
     if (Collections.frequency(
-            List.of(hasLiar, hasOutages, hasAbsences, isConditional, hasClockJumps), true)
+            List.of(
+                hasLiar, hasOutages, hasAbsences, isConditional, hasClockJumps, hasCombinedFaults),
+            true)
         > 1) {
       throw new ParameterException(
           spec.commandLine(),
-          "pass either --liar or --outages or --conditional or --absences or --clocks");
+          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
@@ -116,6 +126,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       output.warnUnused("--outages", "with --bugs");
       output.warnUnused("--conditional", "with --bugs");
       output.warnUnused("--clocks", "with --bugs");
+      output.warnUnused("--combined", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -123,7 +134,12 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     return run(first, new PrintStream(System.out, true, StandardCharsets.UTF_8)) == 0 ? 0 : 1;
   }
 
-  private SimulationReport simulate(long seed) {
+  private SimulationReport simulate(long seed, PrintStream out) {
+    if (hasCombinedFaults) {
+      return seeds == 1
+          ? CombinedSimulation.trace(seed, CombinedSimulation.SETTINGS, out::println)
+          : CombinedSimulation.run(seed, CombinedSimulation.SETTINGS);
+    }
     if (isConditional) {
       return ConditionalSimulation.run(seed, SimulationSettings.DEFAULT);
     }
@@ -151,7 +167,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     for (long done = 1; done <= seeds; done++) {
       long seed = first + done - 1;
       try {
-        SimulationReport report = simulate(seed);
+        SimulationReport report = simulate(seed, out);
         virtualNanos += (double) report.virtualNanos();
         answered += report.answered();
       } catch (RuntimeException broken) {
@@ -163,6 +179,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
                 + (isConditional ? " --conditional" : "")
                 + (hasAbsences ? " --absences" : "")
                 + (hasClockJumps ? " --clocks" : "")
+                + (hasCombinedFaults ? " --combined" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

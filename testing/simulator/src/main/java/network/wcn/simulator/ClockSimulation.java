@@ -100,7 +100,7 @@ public final class ClockSimulation {
     world.network.heal();
     world.letReadsAskAll(true);
     keys.forEach(this::read);
-    pass(5 * World.SECOND);
+    world.pass(5 * World.SECOND);
     world.letReadsAskAll(false);
   }
 
@@ -126,12 +126,12 @@ public final class ClockSimulation {
     }
     keys.forEach(this::read);
     away.restart();
-    pass(10 * World.SECOND);
+    world.pass(10 * World.SECOND);
   }
 
   /** Makes a random write, and returns it once it is acknowledged. */
   private Operation write(RecordKey key) {
-    pass(World.SECOND / 2); // More than the clients' clocks differ.
+    world.pass(World.SECOND / 2); // More than the clients' clocks differ.
     Optional<LiveRecord> before = read(key);
     skipToleratedSkew(key);
     RecordVersion version = anyClient().nextVersion(key);
@@ -155,7 +155,7 @@ public final class ClockSimulation {
             ? new Operation.Conditional(write, unchanged, random.nextLong())
             : write;
     if (!isApplied(operation)) {
-      pass((Retention.LEEWAY_SECONDS + 5) * World.SECOND);
+      world.pass((Retention.LEEWAY_SECONDS + 5) * World.SECOND);
       write = new Operation.Del(key, anyClient().nextVersion(key));
       operation = write;
       if (!isApplied(write)) {
@@ -182,7 +182,7 @@ public final class ClockSimulation {
               .map(header -> header.version().micros() - world.clocks.unixNanos() / 1_000)
               .orElse(Long.MIN_VALUE);
       if (aheadMicros > -200_000 && aheadMicros < 30_000_000) {
-        pass(aheadMicros * 1_000 + World.SECOND);
+        world.pass(aheadMicros * 1_000 + World.SECOND);
       }
     }
   }
@@ -223,7 +223,7 @@ public final class ClockSimulation {
       if (attempts == MAX_ATTEMPTS) {
         throw new SimulationException(Promise.MAJORITY_SERVES, operation + " failed: " + result);
       }
-      pass(World.SECOND);
+      world.pass(World.SECOND);
     }
   }
 
@@ -231,16 +231,12 @@ public final class ClockSimulation {
     List<ClientResult> result = new ArrayList<>();
     anyClient().run(operation, result::add);
     while (result.isEmpty()) {
-      pass(10 * World.MILLI);
+      world.pass(10 * World.MILLI);
     }
     return result.getFirst();
   }
 
   private SimulatedClient anyClient() {
     return clients.get(random.nextInt(clients.size()));
-  }
-
-  private void pass(long nanos) {
-    world.queue.runUntil(world.nowNanos() + nanos, () -> {});
   }
 }

@@ -13,6 +13,7 @@ final class Clocks {
   private final EventQueue queue;
   private final SplittableRandom random;
   private long leaptNanos;
+  private boolean wereSetBack;
 
   Clocks(EventQueue queue, SplittableRandom random) {
     this.queue = queue;
@@ -27,6 +28,11 @@ final class Clocks {
   /** Moves the true time ahead, without the events that so long a rest would have. */
   void leap(long nanos) {
     leaptNanos += nanos;
+    wereSetBack |= nanos < 0;
+  }
+
+  boolean wereSetBack() {
+    return wereSetBack;
   }
 
   long unixSeconds() {

@@ -43,7 +43,9 @@ final class SimulatedClient {
     List<List<SimulatedNode>> known = new ArrayList<>();
     // Where regions or most machines are lost, it has to know the others.
     boolean knowsAll =
-        world.traits.geography().isPresent() || world.kind == World.Kind.WITH_OUTAGES;
+        world.traits.geography().isPresent()
+            || world.kind == World.Kind.WITH_OUTAGES
+            || world.kind == World.Kind.COMBINED;
     int fewest = knowsAll ? world.operators.size() : 2;
     int few = random.nextInt(fewest, world.operators.size() + 1);
     int first = random.nextInt(world.operators.size());
@@ -79,7 +81,7 @@ final class SimulatedClient {
 
   RecordVersion nextVersion(RecordKey key) {
     // Only there do all clients have the same time as the nodes.
-    return world.kind == World.Kind.WITH_CLOCK_JUMPS
+    return world.kind == World.Kind.WITH_CLOCK_JUMPS || world.kind == World.Kind.COMBINED
         ? versions.nextAtNetworkTime(key, unixMicros())
         : versions.next(key, unixMicros());
   }

@@ -407,9 +407,12 @@ final class SimulatedDatabase {
     return transferRecord;
   }
 
-  /** Stores it, unless a newer one is there. */
+  /** Stores it, unless a newer one is there. Nodes overwrite one from before a clock correction. */
   void save(TransferRecord record) {
-    if (transferRecord.filter(stored -> stored.savedAt() >= record.savedAt()).isEmpty()) {
+    long soonNanos = clock.unixNanos() + World.SECOND;
+    if (transferRecord
+        .filter(stored -> stored.savedAt() >= record.savedAt() && stored.savedAt() < soonNanos)
+        .isEmpty()) {
       transferRecord = Optional.of(record);
     }
   }

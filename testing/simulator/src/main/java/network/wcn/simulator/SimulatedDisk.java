@@ -31,6 +31,11 @@ final class SimulatedDisk {
     return new DiskBudget(freeBytes, 0, RESERVE_BYTES).level(0);
   }
 
+  /** Returns whether the disk would accept all writes if its records had this size. */
+  boolean couldHold(long sizeBytes) {
+    return levelWith(CAPACITY_BYTES - sizeBytes - otherFileBytes) == Level.ALL_WRITES;
+  }
+
   /**
    * Lets other files take just enough space to reach {@code level}. They keep that size, so freeing
    * any space returns the disk to the previous level. For {@link Level#ALL_WRITES}, the next write

@@ -1,15 +1,12 @@
 package network.wcn.simulator;
 
 import java.util.NavigableMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
-import network.wcn.domain.repair.GivenUpReplicas;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairScan;
@@ -24,6 +21,7 @@ final class SimulatedGc {
   private final SimulatedDatabase database;
   private DatabaseGc gc;
   private long startNanos;
+  private boolean isOfOldRelease;
 
   SimulatedGc(World world, SimulatedDatabase database) {
     this.world = world;
@@ -32,18 +30,36 @@ final class SimulatedGc {
     this.startNanos = world.nowNanos();
   }
 
-  /** Asks all databases that run. */
-  static GivenUpReplicas givenUpIn(World world) {
-    return new GivenUpReplicas(
-        IntStream.range(0, world.operators.size())
-            .boxed()
-            .filter(slot -> world.operator(slot).database.isUp())
-            .collect(
-                Collectors.toMap(slot -> slot, slot -> world.operator(slot).database.gc.status())));
-  }
-
   void restart() {
     restartWith(gc.state());
+  }
+
+  /** Starts with the state of a directory that is empty, or comes from a backup. */
+  void startInNewDirectory() {
+    restartWith(GcState.lastUsedAt(database.clock.unixSeconds()));
+  }
+
+  /** Behaves like 0.5.0 from now on: takes no part in full repair, and runs GC by timeout. */
+  void disableFullRepair() {
+    isOfOldRelease = true;
+  }
+
+  boolean supportsFullRepair() {
+    return !database.isOfReference && !isOfOldRelease;
+  }
+
+  /** Returns whether the database reports having caught up, for the keyspace that is in force. */
+  boolean isCaughtUpInView() {
+    RepairReply.Status status = status();
+    ContractView view = world.chain.view();
+    return status.isCaughtUp()
+        && status.history().keyspaceVersion() == view.keyspaceVersion()
+        && status.history().isMigrating() == view.migration().isRunning();
+  }
+
+  /** Returns whether status commands would show the replica as ready. */
+  boolean isReady() {
+    return supportsFullRepair() ? isCaughtUpInView() : database.health() == DatabaseGc.Health.OK;
   }
 
   /** Does what an operator does who knows that the clock is right. */
@@ -61,11 +77,13 @@ final class SimulatedGc {
     if (!database.isUp()) {
       return GcCutoff.NONE;
     }
-    long wall = database.clock.unixSeconds();
     // Clients write other records all the time.
-    long confirmed = Retention.confirmedSeconds(wall, world.clocks.unixSeconds());
+    long newestWriteSeconds = world.clocks.unixSeconds();
     return gc.tick(
-        (world.nowNanos() - startNanos) / World.SECOND, wall, confirmed, database.health());
+        (world.nowNanos() - startNanos) / World.SECOND,
+        database.clock.unixSeconds(),
+        newestWriteSeconds,
+        database.health());
   }
 
   void noteCopy() {
@@ -79,7 +97,7 @@ final class SimulatedGc {
 
   /** Leases are measured in {@code checkIns}, because an idle simulation makes few of them. */
   RepairReply serve(RepairRequest request, long checkIns) {
-    if (database.isOfReference) {
+    if (!supportsFullRepair()) {
       return new RepairReply.Unsupported();
     }
     DatabaseGc.Health health = status().health();
@@ -91,20 +109,15 @@ final class SimulatedGc {
       case RepairRequest.CheckIn node -> gc.checkIn(node, checkIns);
       case RepairRequest.Hash hash -> scan().hash(hash);
       case RepairRequest.Read read -> scan().read(read);
-      case RepairRequest.Store _ when health != DatabaseGc.Health.OK ->
-          new RepairReply.Failed("the disk is full");
-      case RepairRequest.Store(var rows) -> {
-        database.load(
-            rows.stream()
-                .map(row -> new SimulatedDatabase.Copied(row.key(), row.record()))
-                .toList());
-        yield gc.status();
-      }
-      case RepairRequest.Rebuild _ -> {
-        database.lose(false);
-        yield status();
-      }
-      case RepairRequest.RepairNow _ -> throw new IllegalStateException("only commands send this");
+      case RepairRequest.Store(var rows) ->
+          database.load(
+                  rows.stream()
+                      .map(row -> new SimulatedDatabase.Copied(row.key(), row.record()))
+                      .toList())
+              ? gc.status()
+              : new RepairReply.Failed("the disk is full");
+      case RepairRequest.RepairNow _, RepairRequest.Rebuild _ ->
+          throw new IllegalStateException("no simulated node sends " + request);
     };
   }
 

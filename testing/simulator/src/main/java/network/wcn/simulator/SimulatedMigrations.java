@@ -1,8 +1,10 @@
 package network.wcn.simulator;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
@@ -79,6 +81,10 @@ final class SimulatedMigrations {
     wake(++wakes);
   }
 
+  void wakeNow() {
+    wake(++wakes);
+  }
+
   List<Integer> awaitedOperators() {
     return List.copyOf(driver.status(node.clock.unixNanos()).awaited());
   }
@@ -92,7 +98,7 @@ final class SimulatedMigrations {
               || !node.replica().takesWrites()
               || (node.database().isUp() && !node.database().replica().votes());
       long running = Math.clamp(world.restNanos(), World.SECOND, RESTING_NANOS);
-      world.after(isRunning ? running : IDLE_NANOS, () -> wake(wake));
+      world.after(world.stretch(isRunning ? running : IDLE_NANOS), () -> wake(wake));
     }
   }
 
@@ -246,49 +252,51 @@ final class SimulatedMigrations {
   private final class Copy {
     private final MigrationEffect.Copy effect;
     private final Attempt attempt;
+    private final Map<ShardCopy.Pass, Long> vouched;
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
+    private boolean isStored = true;
 
     Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
       this.attempt = effect.attempt();
-      this.copy = new ShardCopy(attempt, node.clock.unixSeconds());
+      this.vouched = vouchedSeconds(attempt);
+      this.copy = new ShardCopy(attempt, vouched, node.clock.unixSeconds());
       this.passes = copy.passes().iterator();
     }
 
     void next() {
       if (passes.hasNext()) {
         later(100, () -> read(passes.next()));
-      } else {
+      } else if (isStored) {
         driver.copied(effect);
+      } else {
+        driver.copyPostponed(effect);
       }
     }
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
+      boolean wasSilent = ShardCopy.voters(attempt).contains(pass) && !vouched.containsKey(pass);
       if (pass instanceof ShardCopy.Pass.Copy) {
         Optional<Refusal> refusal =
-            refusal(slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
+            wasSilent
+                ? Optional.of(Refusal.network("away"))
+                : refusal(
+                    slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
         if (refusal.isPresent()) {
           TransferSchedule.Miss miss = TransferSchedule.Miss.of(refusal.get());
           driver.copyMissed(effect, slot, refusal.toString(), miss, node.clock.unixNanos());
           return;
         }
-      } else if (!node.mayUseDatabase()
+      } else if (wasSilent
+          || !node.mayUseDatabase()
           || (pass instanceof ShardCopy.Pass.Vote && node.database().lacks(attempt.shards()))) {
         driver.copyPostponed(effect);
         return;
       }
       List<SimulatedDatabase.Copied> records = new ArrayList<>();
       for (SimulatedDatabase.Copied copied : export(slot, attempt.shards())) {
-        if (copy.ignores(
-            pass,
-            copied.key(),
-            copied.record().header(),
-            node.view().primary(),
-            () -> SimulatedGc.givenUpIn(world))) {
-          continue;
-        }
         copy.toStore(pass, copied.key(), copied.record())
             .ifPresent(record -> records.add(new SimulatedDatabase.Copied(copied.key(), record)));
       }
@@ -304,12 +312,28 @@ final class SimulatedMigrations {
         if (!records.isEmpty()) {
           node.database().noteCopy();
         }
-        node.database().loadIgnoringSpace(records);
+        isStored &= node.database().load(records);
         next();
       } else {
         driver.copyPostponed(effect);
       }
     }
+  }
+
+  /** Asks the replicas that vote in a copy, and leaves out those that do not answer. */
+  private Map<ShardCopy.Pass, Long> vouchedSeconds(Attempt attempt) {
+    Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
+    for (ShardCopy.Pass voter : ShardCopy.voters(attempt)) {
+      int slot = voter.source().orElse(node.slot);
+      Optional<SimulatedNode> asked = slot == node.slot ? Optional.of(node) : nodeOf(slot);
+      asked
+          .filter(SimulatedNode::mayUseDatabase)
+          .map(
+              other -> other.database().gc.status().vouchedSeconds(node.view(), attempt.anyShard()))
+          .map(seconds -> node.database().gc.supportsFullRepair() ? seconds : 0)
+          .ifPresent(seconds -> vouched.put(voter, seconds));
+    }
+    return vouched;
   }
 
   /** Returns why an operator does not let us have some shards, if so. */

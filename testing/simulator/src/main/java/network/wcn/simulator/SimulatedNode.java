@@ -214,6 +214,10 @@ final class SimulatedNode {
     }
   }
 
+  void wakeMigrations() {
+    migrations.ifPresent(SimulatedMigrations::wakeNow);
+  }
+
   /** Asks the database at once whether it has lost data; else that would take minutes. */
   void checkDatabase() {
     migrations.ifPresent(SimulatedMigrations::restart);
@@ -408,8 +412,14 @@ final class SimulatedNode {
 
   /** Reads a record so that all replicas that lag are repaired. */
   void repair(Operation.RecordRead read) {
-    if (!isClockWrong()) {
-      coordinate(read, context(read).forRepair(), _ -> {});
+    repair(read, _ -> {});
+  }
+
+  void repair(Operation.RecordRead read, Consumer<StorageResponse> answer) {
+    if (isClockWrong()) {
+      answer.accept(StorageResponse.of(Refusal.network("the node's clock is wrong")));
+    } else {
+      coordinate(read, context(read).forRepair(), answer);
     }
   }
 

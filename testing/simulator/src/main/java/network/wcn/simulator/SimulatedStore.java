@@ -50,7 +50,11 @@ final class SimulatedStore implements RecordReader {
   }
 
   private static long sizeOf(RecordKey key, Optional<StoredRecord> record) {
-    return record.map(own -> HEADER_BYTES + key.sizeBytes() + own.payload().size()).orElse(0);
+    return record.map(own -> sizeOf(key, own.payload().size())).orElse(0L);
+  }
+
+  static long sizeOf(RecordKey key, int valueBytes) {
+    return (long) HEADER_BYTES + key.sizeBytes() + valueBytes;
   }
 
   /** Returns the space that the synced records take, tombstones included. */

@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.record.TimeToLive;
 
 /** The simulated network of one run: its processes, links, clocks and contract. */
@@ -54,6 +57,8 @@ final class World {
   private long runs;
   private long restUntilNanos;
   private boolean readsAskAll;
+  private long wokenNanos;
+  private Optional<Consumer<String>> log = Optional.empty();
 
   /** The simulations, each of which has networks of its own. */
   enum Kind {
@@ -62,7 +67,8 @@ final class World {
     WITH_OUTAGES(OutageSimulation.class),
     WITH_ABSENCES(AbsenceSimulation.class),
     WITH_CLOCK_JUMPS(ClockSimulation.class),
-    CONDITIONAL(ConditionalSimulation.class);
+    CONDITIONAL(ConditionalSimulation.class),
+    COMBINED(CombinedSimulation.class);
 
     final Class<?> simulation;
 
@@ -89,6 +95,11 @@ final class World {
               settings.operators() == 1
                   ? drawn.withOneReplica(Geography.draw(random.split(), 1))
                   : drawn;
+          case COMBINED ->
+              settings.operators() < Keyspace.MIN_OPERATORS
+                  ? drawn.withOurReplicas(
+                      Optional.of(Geography.draw(random.split(), settings.operators())))
+                  : drawn;
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_CLOCK_JUMPS ->
               drawn.withOurReplicas(
@@ -112,7 +123,7 @@ final class World {
       operators.add(new SimulatedOperator(this, slot));
     }
     nodes().forEach(SimulatedNode::sampleClocks);
-    if (kind == Kind.WITH_ABSENCES || seed % 2 != 0) {
+    if (kind == Kind.WITH_ABSENCES || kind == Kind.COMBINED || seed % 2 != 0) {
       for (int slot = 0; slot < settings.operators(); slot++) {
         repairs.add(new SimulatedFullRepair(this, slot));
       }
@@ -126,6 +137,35 @@ final class World {
   /** Tells the nodes that run full repair that something may have changed. */
   void wakeRepairs() {
     repairs.forEach(SimulatedFullRepair::wake);
+  }
+
+  /** Lets the background work of all nodes react to a fault at once. */
+  void wake() {
+    wokenNanos = nowNanos();
+    wakeRepairs();
+    nodes().forEach(SimulatedNode::wakeMigrations);
+  }
+
+  /**
+   * Returns how long a node may wait before it looks for work again. Weeks would take too long to
+   * simulate if the pauses did not grow while nothing happens.
+   */
+  long stretch(long pauseNanos) {
+    return kind == Kind.COMBINED
+        ? Math.max(Math.min(pauseNanos, 10 * SECOND) / 2, (nowNanos() - wokenNanos) / 2)
+        : pauseNanos;
+  }
+
+  void traceTo(Consumer<String> lines) {
+    log = Optional.of(lines);
+  }
+
+  void trace(Supplier<String> event) {
+    log.ifPresent(lines -> lines.accept(clocks.unixSeconds() + " " + event.get()));
+  }
+
+  void pass(long nanos) {
+    queue.runUntil(nowNanos() + nanos, () -> {});
   }
 
   SimulatedOperator operator(int slot) {

@@ -1,0 +1,250 @@
+package network.wcn.simulator;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.ops.DiskBudget;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.simulator.RecordModel.State;
+
+/**
+ * Simulates weeks in which faults of several kinds overlap; {@link FaultPool} lists them. The same
+ * seed repeats the same run.
+ *
+ * <p>Throughout, every read has to be right, and a replica that reports having caught up must have
+ * the writes that it missed. Then the faults end, and nobody helps: all replicas have to become
+ * complete and equal without any client reads, and deleted records have to free their space.
+ */
+public final class CombinedSimulation {
+  /** The number of operators is a maximum: each seed has 3 to 6. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(6, 1, 4, 2, 0, 1, 1, 1, 21 * 24, 10, 80, 25, 0);
+
+  private static final List<Integer> OPERATOR_COUNTS = List.of(3, 4, 3, 6, 3, 4, 5);
+  private static final int STEPS = 16;
+  private static final long HOUR_NANOS = 3_600 * World.SECOND;
+
+  /** A repair that has failed is repeated within an hour, and may have to follow a rebuild. */
+  private static final int RECOVERY_HOURS = 4;
+
+  /** The wait for the GC clock, a day for the tombstones, and two rounds of full repair. */
+  private static final int GC_HOURS = 13 + 24 + 24;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final FaultPool faults;
+  private final SerialWorkload workload;
+  private int longRests;
+
+  private CombinedSimulation(
+      long seed, SimulationSettings settings, Optional<Consumer<String>> log) {
+    int operators = OPERATOR_COUNTS.get(Math.floorMod(seed, OPERATOR_COUNTS.size()));
+    this.world =
+        new World(
+            seed,
+            settings.withOperators(Math.min(operators, settings.operators())),
+            World.Kind.COMBINED);
+    log.ifPresent(world::traceTo);
+    this.random = world.splitRandom();
+    this.faults = new FaultPool(world);
+    this.workload = new SerialWorkload(world, faults);
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new CombinedSimulation(seed, settings, Optional.empty()).run();
+  }
+
+  /** Runs one seed, and writes each fault and operation to {@code log}. */
+  public static SimulationReport trace(
+      long seed, SimulationSettings settings, Consumer<String> log) {
+    return new CombinedSimulation(seed, settings, Optional.of(log)).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    rest(Recovery.SETTLING_NANOS);
+    workload.writeAll();
+    for (int step = 0; step < STEPS; step++) {
+      faults.step();
+      if (random.nextInt(4) > 0) {
+        workload.work();
+      }
+      rest(drawRestNanos());
+      checkStatus();
+    }
+    recover();
+    return workload.report();
+  }
+
+  /**
+   * Seconds, so that the next fault meets a running repair; or minutes to hours; or days. Weeks are
+   * expensive to simulate, so they pass only while a replica misses writes, and at most twice.
+   */
+  private long drawRestNanos() {
+    if (faults.isAnyReplicaMissingWrites() && longRests < 2 && random.nextInt(6) == 0) {
+      longRests++;
+      int maxHours = random.nextInt(4) == 0 ? world.settings.maxPauseHours() : 10 * 24;
+      return random.nextLong(8 * 24, maxHours) * HOUR_NANOS;
+    }
+    return switch (random.nextInt(12)) {
+      case 0 -> random.nextLong(12, 60) * HOUR_NANOS;
+      case 1, 2, 3, 4, 5 -> (long) Math.pow(300, random.nextDouble()) * 60 * World.SECOND;
+      default -> random.nextLong(30 * World.SECOND);
+    };
+  }
+
+  private void rest(long nanos) {
+    if (faults.mayUndoDeletes()) {
+      allowStaleValuesToReturn();
+    }
+    for (SimulatedOperator operator : world.operators) {
+      world.after(random.nextLong(nanos + 1), operator.database::compact);
+      world.after(nanos, operator.database::compact);
+    }
+    world.restFor(nanos);
+    world.pass(nanos);
+    world.trace(() -> "rested " + nanos / World.SECOND + " s");
+  }
+
+  private void allowStaleValuesToReturn() {
+    for (RecordModel record : workload.records()) {
+      world.operators.stream()
+          .flatMap(operator -> stateIn(operator.database, record.key).stream())
+          .forEach(record::allowReturnOf);
+    }
+  }
+
+  private static Optional<State> stateIn(SimulatedDatabase database, RecordKey key) {
+    return database
+        .store
+        .read(key)
+        .filter(stored -> stored.header().kind() == PayloadKind.VALUE)
+        .map(stored -> new State(stored.payload(), stored.header().expiration()));
+  }
+
+  /** Older servers cannot be compared, so beside them catching up promises nothing. */
+  private void checkStatus() {
+    if (faults.hasOlderServers()) {
+      return;
+    }
+    for (RecordModel record : workload.records()) {
+      Optional<State> expected = liveState(record);
+      for (int slot : replicasOf(record.key)) {
+        SimulatedDatabase database = world.operator(slot).database;
+        long since = faults.availableSinceNanos(slot);
+        if (expected.isPresent()
+            && since != Long.MAX_VALUE
+            && record.establishedNanos() < since
+            && database.gc.isCaughtUpInView()
+            && !stateIn(database, record.key).equals(expected)) {
+          throw new SimulationException(
+              Promise.STATUS_IS_TRUE,
+              "operator %d has caught up, but has %s for %s"
+                  .formatted(slot, database.store.read(record.key), record.key));
+        }
+      }
+    }
+  }
+
+  private Optional<State> liveState(RecordModel record) {
+    return record.certainState().filter(state -> state.isSurelyLive(world.clocks.unixSeconds()));
+  }
+
+  private void recover() {
+    faults.endAllButFullDisks();
+    enlargeDisksThatAreTooSmall();
+    await(Promise.REDUNDANCY_RETURNS, this::findUnreadyReplica);
+    checkStatus();
+    world.wake();
+    rest(GC_HOURS * HOUR_NANOS);
+    await(Promise.REPLICAS_BECOME_EQUAL, this::findMissingCopy);
+    if (!faults.hasOlderServers()) {
+      await(Promise.DELETES_FREE_SPACE, this::findDeadRecord);
+    }
+    for (RecordModel record : workload.records()) {
+      // A slow message may fail one read.
+      if (workload.read(record).or(() -> workload.read(record)).isEmpty()) {
+        throw new SimulationException(Promise.MAJORITY_SERVES, record.key + " cannot be read");
+      }
+    }
+  }
+
+  /** A full disk that could hold the live records has to free itself. */
+  private void enlargeDisksThatAreTooSmall() {
+    long liveBytes =
+        workload.records().stream()
+            .mapToLong(record -> SimulatedStore.sizeOf(record.key, record.maxValueBytes()))
+            .sum();
+    for (int slot = 0; slot < world.operators.size(); slot++) {
+      SimulatedDisk disk = world.operator(slot).database.disk;
+      if (faults.hasOlderServers()
+          || disk.level() == DiskBudget.Level.NO_WRITES
+          || !disk.couldHold(liveBytes)) {
+        faults.makeRoom(slot);
+      }
+    }
+  }
+
+  private void await(Promise promise, Supplier<Optional<String>> problem) {
+    long deadline = world.nowNanos() + RECOVERY_HOURS * HOUR_NANOS;
+    for (long wait = 30 * World.SECOND; problem.get().isPresent(); wait *= 2) {
+      if (world.nowNanos() > deadline) {
+        throw new SimulationException(promise, problem.get().orElseThrow());
+      }
+      world.wake();
+      rest(Math.min(wait, HOUR_NANOS / 4));
+    }
+  }
+
+  private Optional<String> findUnreadyReplica() {
+    if (faults.isMigrating()) {
+      return Optional.of("the migration does not end: " + world.chain.view().migration());
+    }
+    return world.chain.keyspacesInUse().getFirst().members().stream()
+        .filter(slot -> !world.operator(slot).database.gc.isReady())
+        .findFirst()
+        .map(slot ->
+            "operator %d has %s".formatted(slot, world.operator(slot).database.gc.status()));
+  }
+
+  /** Nothing but client reads repairs a replica beside the reference. */
+  private Optional<String> findMissingCopy() {
+    for (RecordModel record : workload.records()) {
+      Optional<State> expected = liveState(record).filter(_ -> !world.traits.isMixed());
+      for (int slot : replicasOf(record.key)) {
+        if (expected.isPresent()
+            && !stateIn(world.operator(slot).database, record.key).equals(expected)) {
+          return Optional.of("operator %d lacks %s".formatted(slot, record.key));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Tombstones that were written under a wrong clock stay until their time has passed. */
+  private Optional<String> findDeadRecord() {
+    long since = world.clocks.unixSeconds() - GC_HOURS * 3_600L;
+    for (RecordModel record : workload.records()) {
+      boolean isGone =
+          record.certainState().filter(state -> state.expiration().isPast(since)).isPresent()
+              && !record.wasWrittenBetween(since, Long.MAX_VALUE);
+      for (int slot : replicasOf(record.key)) {
+        Optional<StoredRecord> left = world.operator(slot).database.store.read(record.key);
+        if (isGone && left.isPresent()) {
+          return Optional.of("operator %d has %s for %s".formatted(slot, left.get(), record.key));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Integer> replicasOf(RecordKey key) {
+    return world.chain.keyspacesInUse().getFirst().replicas(ShardId.of(key.key())).slots();
+  }
+}

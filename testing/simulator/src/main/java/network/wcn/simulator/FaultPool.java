@@ -1,0 +1,322 @@
+package network.wcn.simulator;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.Layout;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.ops.DiskBudget;
+
+/**
+ * Starts and ends the faults of a {@link CombinedSimulation}. Each run draws about half of the
+ * kinds, and its faults overlap freely. The only limit is that one replica at a time loses data.
+ */
+final class FaultPool {
+  private static final List<Long> CLOCK_ERROR_SECONDS =
+      List.of(150L, 150L, 7_200L, 3 * 86_400L, 365 * 86_400L);
+
+  /** What can go wrong. */
+  private enum Kind {
+    ABSENCE,
+    FULL_DISK,
+    QUOTA,
+    LOST_DISK,
+    RESTORE,
+    CORRUPTION,
+    REPLACEMENT,
+    GROWTH,
+    CLOCK_STEP
+  }
+
+  private final World world;
+  private final SplittableRandom random;
+  private final List<Kind> kinds = new ArrayList<>();
+  private final Map<Integer, SimulatedDirectory> backups = new HashMap<>();
+  private final Set<Integer> away = new TreeSet<>();
+  private final Set<Integer> full = new TreeSet<>();
+  private final Set<Integer> ofOldRelease = new TreeSet<>();
+
+  /** Operators that have copied shards or may be about to, and have not caught up since. */
+  private final Set<Integer> unsettled = new TreeSet<>();
+
+  /** When each operator last came back, or got space again. */
+  private final Map<Integer, Long> returnedNanos = new HashMap<>();
+
+  private boolean isOverQuota;
+  private long clockErrorSeconds;
+  private boolean mayHaveMissedClockStep;
+  private boolean mayUndoDeletes;
+
+  FaultPool(World world) {
+    this.world = world;
+    this.random = world.splitRandom();
+    if (!world.traits.isMixed() && random.nextInt(6) == 0) {
+      IntStream.range(0, random.nextInt(1, 4)).forEach(_ -> ofOldRelease.add(anySlot()));
+      ofOldRelease.forEach(slot -> database(slot).gc.disableFullRepair());
+    }
+    while (kinds.size() < 3) {
+      kinds.clear();
+      Arrays.stream(Kind.values())
+          .filter(kind -> isSupported(kind) && random.nextInt(kind == Kind.ABSENCE ? 5 : 2) > 0)
+          .forEach(kinds::add);
+    }
+    world.trace(() -> kinds + ", 0.5.0: " + ofOldRelease + ", " + world.traits);
+  }
+
+  /** Older servers do not survive a clock correction, and the reference serves no rebuild. */
+  private boolean isSupported(Kind kind) {
+    return switch (kind) {
+      case ABSENCE, FULL_DISK, QUOTA -> true;
+      case LOST_DISK, RESTORE, CORRUPTION -> !world.traits.isMixed();
+      case REPLACEMENT, GROWTH -> world.operators.size() > 3;
+      case CLOCK_STEP -> !hasOlderServers();
+    };
+  }
+
+  /** Returns whether some operators run the reference or 0.5.0. */
+  boolean hasOlderServers() {
+    return world.traits.isMixed() || !ofOldRelease.isEmpty();
+  }
+
+  boolean hasClockSteps() {
+    return kinds.contains(Kind.CLOCK_STEP);
+  }
+
+  /** Returns whether a replica may have stored nothing while the clocks were wrong. */
+  boolean mayHaveMissedClockStep() {
+    return mayHaveMissedClockStep;
+  }
+
+  boolean isAnyReplicaMissingWrites() {
+    return !away.isEmpty() || !full.isEmpty();
+  }
+
+  boolean isRebuilding() {
+    return world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL));
+  }
+
+  boolean isMigrating() {
+    return world.chain.view().migration().isRunning();
+  }
+
+  /**
+   * Returns whether the running copy may undo deletes, within the limits that
+   * docs/internals/consistency.md states for old values.
+   */
+  boolean mayUndoDeletes() {
+    return mayUndoDeletes;
+  }
+
+  /** Returns since when an operator has been up, reachable and able to store every write. */
+  long availableSinceNanos(int slot) {
+    return away.contains(slot) || full.contains(slot)
+        ? Long.MAX_VALUE
+        : returnedNanos.getOrDefault(slot, 0L);
+  }
+
+  /** Starts or ends one fault. */
+  void step() {
+    observe();
+    if (random.nextInt(4) == 0 || backups.isEmpty()) {
+      slots().forEach(slot -> backups.put(slot, database(slot).snapshot()));
+    }
+    Kind kind = kinds.get(random.nextInt(kinds.size()));
+    switch (kind) {
+      case ABSENCE -> toggleAbsence();
+      case FULL_DISK -> toggleFullDisks();
+      case QUOTA -> setOverQuota(!isOverQuota);
+      case LOST_DISK, RESTORE, CORRUPTION -> loseData(kind, anySlot());
+      case REPLACEMENT, GROWTH -> migrate(kind);
+      case CLOCK_STEP ->
+          setClockError(
+              clockErrorSeconds != 0 && random.nextBoolean()
+                  ? 0
+                  : CLOCK_ERROR_SECONDS.get(random.nextInt(CLOCK_ERROR_SECONDS.size())));
+    }
+    mayHaveMissedClockStep |=
+        (clockErrorSeconds != 0 || world.clocks.wereSetBack())
+            && (isCopying() || isAnyReplicaMissingWrites());
+    world.wake();
+  }
+
+  private boolean isCopying() {
+    return isRebuilding() || isMigrating();
+  }
+
+  private void observe() {
+    if (!isCopying()) {
+      mayUndoDeletes = false;
+      unsettled.removeIf(slot -> database(slot).isUp() && database(slot).gc.isCaughtUpInView());
+    }
+  }
+
+  private void toggleAbsence() {
+    if (random.nextInt(3) < away.size()) {
+      bringBack(List.copyOf(away).get(random.nextInt(away.size())));
+      return;
+    }
+    int slot = anySlot();
+    if (!away.add(slot)) {
+      return;
+    }
+    mayUndoDeletes |= isCopying();
+    int way = random.nextInt(4);
+    world.trace(() -> "operator " + slot + " leaves in way " + way);
+    if (way == 0) {
+      world.network.cutOff(slot);
+      world.wake();
+      world.pass(120 * World.SECOND); // A replica notices only a partition that lasts.
+    } else {
+      database(slot).crash();
+      if (way > 1) {
+        world.operator(slot).nodes.forEach(SimulatedNode::crash);
+      }
+    }
+  }
+
+  private void bringBack(int slot) {
+    world.trace(() -> "operator " + slot + " returns");
+    away.remove(slot);
+    returnedNanos.put(slot, world.nowNanos());
+    world.network.reconnect(slot);
+    database(slot).restart();
+    world.operator(slot).nodes.forEach(SimulatedNode::restart);
+    world.nodes().forEach(SimulatedNode::sampleClocks);
+  }
+
+  private void toggleFullDisks() {
+    if (!full.isEmpty() && random.nextBoolean()) {
+      List<Integer> freed = full.stream().filter(_ -> random.nextInt(3) > 0).toList();
+      freed.forEach(this::makeRoom);
+      return;
+    }
+    DiskBudget.Level level =
+        random.nextInt(3) > 0
+            ? DiskBudget.Level.DELETES_AND_TTLS
+            : DiskBudget.Level.values()[random.nextInt(2, 4)];
+    for (int slot : random.nextInt(4) == 0 ? slots() : List.of(anySlot())) {
+      world.trace(() -> "the disk of operator " + slot + " fills: " + level);
+      full.add(slot);
+      database(slot).disk.fillTo(level);
+    }
+  }
+
+  /** Removes the other files from an operator's disk. */
+  void makeRoom(int slot) {
+    world.trace(() -> "operator " + slot + " gets disk space");
+    if (full.remove(slot)) {
+      returnedNanos.put(slot, world.nowNanos());
+    }
+    database(slot).disk.removeOtherFiles();
+  }
+
+  private void setOverQuota(boolean isOver) {
+    isOverQuota = isOver;
+    world.quota.setExceeded(isOver);
+  }
+
+  private void loseData(Kind kind, int slot) {
+    if (isRebuilding()) {
+      return;
+    }
+    world.trace(() -> kind + " at operator " + slot);
+    beginCopy(List.of(slot));
+    SimulatedDatabase database = database(slot);
+    if (kind == Kind.CORRUPTION) {
+      database.forget(_ -> random.nextInt(3) == 0);
+      database.lose(false);
+    } else {
+      if (kind == Kind.RESTORE) {
+        database.restore(backups.get(slot));
+      } else {
+        database.lose(true);
+        makeRoom(slot);
+      }
+      database.gc.startInNewDirectory();
+    }
+    world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
+  }
+
+  private void beginCopy(List<Integer> receivers) {
+    mayUndoDeletes |= hasOlderServers() || !unsettled.isEmpty();
+    unsettled.addAll(receivers);
+  }
+
+  /** Changes of the view are dated by the voters' clocks, so none is made while these are wrong. */
+  private void migrate(Kind kind) {
+    if (clockErrorSeconds != 0) {
+      return;
+    }
+    if (isMigrating()) {
+      if (random.nextInt(4) == 0) {
+        world.trace(() -> "the migration is aborted");
+        world.chain.call(
+            SimulatedChain.OWNER,
+            new ContractCall.AbortMigration(world.chain.view().migration().id()));
+        world.pass(Recovery.SETTLING_NANOS);
+      }
+      return;
+    }
+    List<Integer> members = new ArrayList<>(world.chain.keyspacesInUse().getFirst().members());
+    List<Integer> spares = slots().stream().filter(slot -> !members.contains(slot)).toList();
+    if (kind == Kind.REPLACEMENT || spares.isEmpty()) {
+      members.remove(
+          members.stream()
+              .filter(away::contains)
+              .findFirst()
+              .orElse(members.get(random.nextInt(members.size()))));
+    }
+    spares.stream().limit(kind == Kind.GROWTH ? 2 : 1).forEach(members::add);
+    if (world.traits.geography().isEmpty() && members.size() < Keyspace.MIN_OPERATORS) {
+      return;
+    }
+    Layout layout =
+        world
+            .traits
+            .geography()
+            .map(geography -> geography.drawLayout(random, members))
+            .orElseGet(() -> new UniformLayout(members));
+    world.trace(() -> "migration to " + layout.replicas() + " replicas on " + layout.slots());
+    beginCopy(layout.slots());
+    world.chain.callsToStart(layout).forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
+  }
+
+  /** Puts all clocks so far ahead of the true time. */
+  private void setClockError(long seconds) {
+    world.pass(Recovery.SETTLING_NANOS); // No request is in flight across the step.
+    world.trace(() -> "all clocks are " + seconds + " s ahead");
+    world.clocks.leap((seconds - clockErrorSeconds) * World.SECOND);
+    clockErrorSeconds = seconds;
+    world.nodes().forEach(SimulatedNode::sampleClocks);
+  }
+
+  /** Ends all faults, except that full disks stay as they are. */
+  void endAllButFullDisks() {
+    observe();
+    setClockError(0);
+    setOverQuota(false);
+    world.network.heal();
+    List.copyOf(away).forEach(this::bringBack);
+  }
+
+  private int anySlot() {
+    return random.nextInt(world.operators.size());
+  }
+
+  private List<Integer> slots() {
+    return IntStream.range(0, world.operators.size()).boxed().toList();
+  }
+
+  private SimulatedDatabase database(int slot) {
+    return world.operator(slot).database;
+  }
+}

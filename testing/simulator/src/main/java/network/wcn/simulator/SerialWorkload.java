@@ -1,0 +1,226 @@
+package network.wcn.simulator;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.client.ClientResult;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.simulator.RecordModel.State;
+
+/**
+ * Simulates clients that take turns, and checks each response against a {@link RecordModel}. They
+ * read rarely, because read repair would hide what background repair fails to do.
+ */
+final class SerialWorkload {
+  private static final long DAY_SECONDS = 86_400;
+  private static final int LARGE_VALUE_BYTES = 1_500;
+
+  /** Longer than an operation with all its retries. */
+  private static final long RETRY_SECONDS = 30;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final FaultPool faults;
+  private final SimulatedClient client;
+  private final List<RecordModel> records = new ArrayList<>();
+  private long answered;
+  private long failed;
+
+  SerialWorkload(World world, FaultPool faults) {
+    this.world = world;
+    this.random = world.splitRandom();
+    this.faults = faults;
+    this.client = new SimulatedClient(world, world.clocks.ofProcess());
+    for (int i = 0; i < world.settings.keys(); i++) {
+      records.add(new RecordModel(new RecordKey.Single(Workload.NAMESPACE, Workload.key(i))));
+      for (int field = 0; field < world.settings.fields(); field++) {
+        records.add(
+            new RecordModel(
+                new RecordKey.Field(Workload.NAMESPACE, Workload.key(i), Workload.field(field))));
+      }
+    }
+  }
+
+  List<RecordModel> records() {
+    return records;
+  }
+
+  SimulationReport report() {
+    return new SimulationReport(answered, failed, world.directAnswers, world.nowNanos());
+  }
+
+  /** Stores a value in every record. */
+  void writeAll() {
+    records.forEach(record -> write(record, newValue(), Optional.empty()));
+  }
+
+  /** Makes a few operations, or deletes most records. It stops at the second failure. */
+  void work() {
+    long failedBefore = failed;
+    boolean deletesMost = random.nextInt(8) == 0;
+    for (RecordModel record : records) {
+      if (failed - failedBefore >= 2) {
+        return;
+      }
+      if (deletesMost && random.nextInt(4) > 0) {
+        write(record, RecordModel.ABSENT, Optional.empty());
+      } else if (random.nextInt(4) == 0) {
+        use(record);
+      }
+    }
+  }
+
+  private void use(RecordModel record) {
+    switch (random.nextInt(8)) {
+      case 0, 1, 2 -> write(record, newValue(), Optional.empty());
+      case 3, 4 -> write(record, RecordModel.ABSENT, Optional.empty());
+      case 5 -> {
+        var _ = read(record);
+      }
+      default ->
+          read(record)
+              .flatMap(Answer.Found::record)
+              .filter(_ -> isCertainlyLive(record))
+              .ifPresent(found -> modify(record, found));
+    }
+  }
+
+  private boolean isCertainlyLive(RecordModel record) {
+    long soon = world.clocks.unixSeconds() + Retention.LEEWAY_SECONDS;
+    return record.certainState().filter(state -> state.isSurelyLive(soon)).isPresent();
+  }
+
+  /** Changes a TTL, or makes a compare-and-set that renews, deletes or replaces the value. */
+  private void modify(RecordModel record, LiveRecord found) {
+    State renewed = new State(found.value(), newExpiration());
+    // Replicas of the reference and of 0.5.0 give weaker guarantees for these operations.
+    if (faults.hasOlderServers()) {
+      return;
+    }
+    Optional<Condition> unchanged =
+        Optional.of(
+            new Condition(found.version(), Optional.of(ReplicaMetadata.hash(found.value()))));
+    switch (random.nextInt(4)) {
+      case 0 -> write(record, newValue(), unchanged);
+      case 1 -> write(record, RecordModel.ABSENT, unchanged);
+      case 2 -> requireQuotaIsIgnored(write(record, renewed, unchanged));
+      default -> {
+        RecordVersion version = beginWrite(record);
+        requireQuotaIsIgnored(
+            send(record, renewed, new Operation.SetExp(record.key, renewed.expiration(), version)));
+      }
+    }
+  }
+
+  private State newValue() {
+    String padding = random.nextBoolean() ? "" : " ".repeat(LARGE_VALUE_BYTES);
+    return new State(Bytes.utf8("value " + (answered + failed) + padding), newExpiration());
+  }
+
+  /** Nothing expires under wrong clocks: what reads return then is not specified. */
+  private Expiration newExpiration() {
+    boolean expires = world.traits.isMixed() || (!faults.hasClockSteps() && random.nextInt(4) == 0);
+    return expires
+        ? new Expiration(world.clocks.unixSeconds() + random.nextLong(1, 29) * DAY_SECONDS)
+        : Expiration.NEVER;
+  }
+
+  @CanIgnoreReturnValue
+  private ClientResult write(RecordModel record, State next, Optional<Condition> condition) {
+    RecordVersion version = beginWrite(record);
+    boolean isDelete = next.equals(RecordModel.ABSENT);
+    Operation.Write write =
+        isDelete
+            ? new Operation.Del(record.key, version)
+            : new Operation.Set(record.key, next.value(), next.expiration(), version);
+    ClientResult result =
+        send(
+            record,
+            next,
+            condition.isPresent()
+                ? new Operation.Conditional(write, condition.get(), random.nextLong())
+                : write);
+    if (isDelete) {
+      requireQuotaIsIgnored(result);
+    }
+    return result;
+  }
+
+  /** Waits while the clock is about to reach the time of a write from before its correction. */
+  private RecordVersion beginWrite(RecordModel record) {
+    world.pass(World.SECOND / 2); // More than the clocks differ.
+    while (world.clocks.wereSetBack()
+        && record.wasWrittenBetween(now() - 1, now() + RETRY_SECONDS)) {
+      world.pass(RETRY_SECONDS * World.SECOND);
+    }
+    record.beginWrite(now());
+    return client.nextVersion(record.key);
+  }
+
+  private ClientResult send(RecordModel record, State next, Operation write) {
+    boolean mayBeIgnored = mayLoseToFutureVersion(record);
+    ClientResult result = run(write);
+    boolean isApplied =
+        result instanceof ClientResult.Answered(Answer answer)
+            && !(answer instanceof Answer.Decided(var outcome, var _)
+                && outcome != Answer.Decided.Outcome.APPLIED);
+    if (isApplied && !mayBeIgnored) {
+      record.acknowledged(next, now(), world.nowNanos());
+    } else {
+      record.failed(next);
+    }
+    return result;
+  }
+
+  /** The limits that docs/internals/consistency.md states for writes after a clock correction. */
+  private boolean mayLoseToFutureVersion(RecordModel record) {
+    long soon = now() + Retention.LEEWAY_SECONDS + RETRY_SECONDS;
+    return (faults.isRebuilding() && record.wasWrittenBetween(now() + 1, Long.MAX_VALUE))
+        || (faults.mayHaveMissedClockStep() && record.wasWrittenBetween(now() + 1, soon));
+  }
+
+  private static void requireQuotaIsIgnored(ClientResult result) {
+    if (result.toString().contains("quota exceeded")) {
+      throw new SimulationException(Promise.QUOTAS_ADMIT_BY_EFFECT, result.toString());
+    }
+  }
+
+  /** Returns the checked answer, or empty if the read has failed. */
+  Optional<Answer.Found> read(RecordModel record) {
+    if (run(new Operation.Get(record.key)) instanceof ClientResult.Answered(Answer.Found found)) {
+      record.checkRead(found.record(), now(), world.nowNanos());
+      return Optional.of(found);
+    }
+    return Optional.empty();
+  }
+
+  private ClientResult run(Operation operation) {
+    List<ClientResult> result = new ArrayList<>();
+    client.run(operation, result::add);
+    while (result.isEmpty()) {
+      world.pass(20 * World.MILLI);
+    }
+    if (result.getFirst() instanceof ClientResult.Answered) {
+      answered++;
+    } else {
+      failed++;
+    }
+    world.trace(() -> operation + ": " + result.getFirst());
+    return result.getFirst();
+  }
+
+  private long now() {
+    return world.clocks.unixSeconds();
+  }
+}
