@@ -30,7 +30,11 @@ class EarlierReleasesTest {
 
   EarlierReleasesTest() throws IOException {
     client = gateway.connect();
-    for (String line : Files.readAllLines(FIXTURE)) {
+    load(FIXTURE);
+  }
+
+  private void load(Path fixture) throws IOException {
+    for (String line : Files.readAllLines(fixture)) {
       String[] columns = line.split(",", -1);
       long seconds = Long.parseLong(columns[3]);
       Duration ttl = seconds < 0 ? Records.UNLIMITED : Duration.ofSeconds(seconds);
@@ -104,6 +108,15 @@ class EarlierReleasesTest {
     assertThat(replies("KEYS " + key)).contains("wcn");
     assertThat(replies("DEL KEY; EXISTS KEY".replace("KEY", key))).isEqualTo(":1 :0");
     assertThat(records.get(reserved(rest)).orElseThrow().value()).isEqualTo(OLD);
+  }
+
+  /** Both keys held 7. The gateway of 0.6.0 incremented the first and deleted the second. */
+  @Test
+  void theMarkersOf060KeepTheOriginalsHidden() throws IOException {
+    load(FIXTURE.resolveSibling("records-0.6.0.csv"));
+
+    assertThat(replies("GET %ffwcn%02a; EXISTS %ffwcn%02b; SELECT 2; GET a; GET b"))
+        .isEqualTo("$8 :0 +OK $7 $7");
   }
 
   @Test

@@ -66,7 +66,7 @@ public final class FormatFixtures {
     System.exit(0);
   }
 
-  static List<StoreEngine> engines() {
+  public static List<StoreEngine> engines() {
     RocksSettings rocks = RocksSettings.of(2, 16 << 20, 1 << 20);
     return List.of(
         new RocksStoreEngine(rocks, () -> TestDatabase.NOON * 1_000_000, Metrics.none()),
@@ -177,7 +177,7 @@ public final class FormatFixtures {
   }
 
   /** Unpacks the resource {@code name} to {@code database}. */
-  static void unpack(String name, Path database) throws IOException {
+  public static void unpack(String name, Path database) throws IOException {
     try (InputStream in = resource(name);
         ZipInputStream packed = new ZipInputStream(in)) {
       for (Optional<ZipEntry> entry = next(packed); entry.isPresent(); entry = next(packed)) {

@@ -45,6 +45,7 @@ class GovernanceCommandsIT {
   private static final String RELEASE_0_3_0 = "bb616871";
   private static final String RELEASE_0_4_0 = "218232fd";
   private static final String RELEASE_0_5_0 = "b1a2c68c";
+  private static final String RELEASE_0_6_0 = "e9388e0b4";
 
   @AutoClose private final CommandChain chain = new CommandChain();
 
@@ -158,6 +159,13 @@ class GovernanceCommandsIT {
       openAndUse(network, RELEASE_0_5_0);
 
       upgradeByVote(network);
+    }
+  }
+
+  @Test
+  void anOpenNetworkOfVersion5WorksOn() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_6_0), keys)) {
+      openAndUse(network, RELEASE_0_6_0);
     }
   }
 

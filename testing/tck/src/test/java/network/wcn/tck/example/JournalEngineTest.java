@@ -33,4 +33,27 @@ final class JournalEngineTest extends StoreEngineSuite {
       }
     }
   }
+
+  /**
+   * Release 0.6.0 wrote this file: a record that it then removed, and a row of each of the engine
+   * kit's two formats.
+   */
+  @Test
+  void aJournalOfFormat2KeepsItsDeletesAndMilliseconds(@TempDir Path old) throws IOException {
+    Files.writeString(old.resolve("FORMAT"), "wcn-example-journal 2\n");
+    Files.copy(
+        Path.of("src/test/resources/journal-format-2"),
+        Files.createDirectory(old.resolve("db")).resolve("journal"));
+
+    for (int opening = 0; opening < 2; opening++) {
+      try (RecordStore store = new JournalEngine(() -> 0).open(old)) {
+        assertThat(StoreAssertions.recordsOf(store))
+            .map(row ->
+                row.record().payload().toUtf8()
+                    + " "
+                    + row.record().header().expiration().unixMillis())
+            .containsExactlyInAnyOrder("second 1800000060000", "millisecond 1800000060250");
+      }
+    }
+  }
 }
