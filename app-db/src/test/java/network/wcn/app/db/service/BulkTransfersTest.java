@@ -23,7 +23,9 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.verified.NamespaceOwner;
@@ -281,6 +283,30 @@ class BulkTransfersTest extends TransferFixture {
     long kept =
         IntStream.range(0, 1500).filter(i -> target.read(Samples.key("k" + i)).isPresent()).count();
     assertEquals(1024, kept);
+  }
+
+  @Test
+  void aFullDiskStoresTheDeleteAtTheEndOfATransferAndThenRefuses() {
+    fillSource(3000);
+    RecordVersion earlier = new RecordVersion(Samples.VERSION.micros() - 1);
+    target.apply(
+        List.of(
+            new Merge(FIELD, StoredRecord.value(Bytes.utf8("v"), Samples.IN_AN_HOUR, earlier))));
+    level = DiskBudget.Level.DELETES_OF_STORED_VALUES;
+
+    assertEquals(Optional.of(Refusal.diskFull()), importing(exportedItems()));
+
+    assertEquals(source.read(FIELD), target.read(FIELD));
+    assertEquals(Optional.empty(), target.read(Samples.key("k0")));
+  }
+
+  @Test
+  void aTransferOfWhatIsAlreadyStoredNeedsNoSpace() {
+    fillSource(3);
+    assertEquals(Optional.empty(), importing(exportedItems()));
+    level = DiskBudget.Level.NO_WRITES;
+
+    assertEquals(Optional.empty(), importing(exportedItems()));
   }
 
   @Test

@@ -25,6 +25,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -36,6 +37,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
@@ -151,6 +153,32 @@ class DatabaseServiceTest {
         StorageResponse.of(
             new Answer.Found(Optional.of(new LiveRecord(VALUE, IN_AN_HOUR, VERSION)))),
         ask(GET));
+  }
+
+  @Test
+  void aFullDiskAcknowledgesARetryButNoNewValue() {
+    ask(SET);
+    level = DiskBudget.Level.NO_WRITES;
+
+    assertEquals(StorageResponse.of(Answer.Done.INSTANCE), ask(SET));
+    assertEquals(
+        Refusal.diskFull(),
+        refusalOf(new Operation.Set(NAMESPACE, KEY, Bytes.utf8("new"), IN_AN_HOUR, Samples.LATER)));
+  }
+
+  @Test
+  void theOnlyReplicaDeletesConditionallyOnAFullDisk() {
+    ask(SET);
+    level = DiskBudget.Level.DELETES_OF_STORED_VALUES;
+    var delete =
+        new Operation.Conditional(
+            new Operation.Del(NAMESPACE, KEY, Samples.LATER),
+            new Condition(VERSION, Optional.empty()),
+            1);
+
+    ask(ReplicaMessages.toWire(new ReplicaRequest.Decide(delete, NOW_SECONDS), 0));
+
+    assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), ask(GET));
   }
 
   @Test

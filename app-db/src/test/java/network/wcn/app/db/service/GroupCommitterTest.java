@@ -9,14 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
@@ -366,6 +372,74 @@ class GroupCommitterTest {
       assertTrue(refused.join().isPresent());
       assertMerged(deleted);
     }
+  }
+
+  @Test
+  void aWriteIsNotDecidedByOneThatAFullDiskRefusesInItsBatch() {
+    Merge value = Samples.write("k", "v");
+    try (GroupCommitter committer = onFullDisk()) {
+      committer.submit(
+          new Merge(Samples.key("first"), StoredRecord.tombstone(Samples.VERSION)),
+          Samples.soon(),
+          _ -> {});
+      store.awaitBatch();
+      CompletableFuture<StorageResponse> first = setIfAbsent(committer, value);
+      CompletableFuture<StorageResponse> second = setIfAbsent(committer, value);
+      store.openGate();
+
+      assertEquals(StorageResponse.of(Refusal.diskFull()), first.join());
+      assertEquals(StorageResponse.of(Refusal.diskFull()), second.join());
+    }
+  }
+
+  @Test
+  void aWriteThatAFullDiskRefusesStillConfirmsTheClock() {
+    Merge refused = Samples.write("k", "v");
+    retention.confirm(new RecordVersion((Samples.NOW_SECONDS - 7_200) * 1_000_000));
+    long before = retention.unixSeconds();
+
+    try (GroupCommitter committer = onFullDisk()) {
+      assertEquals(Refusal.diskFull(), refusalOf(submit(committer, refused)));
+    }
+
+    assertTrue(retention.unixSeconds() > before);
+  }
+
+  private GroupCommitter onFullDisk() {
+    return new GroupCommitter(
+        store,
+        store::apply,
+        () -> DiskBudget.Level.DELETES_AND_TTLS,
+        new GroupCommitter.Bounds(8, MUCH),
+        retention,
+        Ticker.system(),
+        Metrics.none());
+  }
+
+  private static CompletableFuture<StorageResponse> setIfAbsent(GroupCommitter to, Merge merge) {
+    GuardedWrite write =
+        new GuardedWrite() {
+          @Override
+          public long sizeBytes() {
+            return 1;
+          }
+
+          @Override
+          public Result decide(Function<RecordKey, Optional<StoredRecord>> records) {
+            return new Result(
+                records.apply(merge.key()).isEmpty()
+                    ? Map.of(merge.key(), merge.incoming())
+                    : Map.of(),
+                StorageResponse.of(Answer.Done.INSTANCE));
+          }
+        };
+    CompletableFuture<StorageResponse> response = new CompletableFuture<>();
+    to.submit(
+        write,
+        Samples.soon(),
+        response::complete,
+        why -> response.complete(StorageResponse.of(why)));
+    return response;
   }
 
   @Test

@@ -1,6 +1,7 @@
 package network.wcn.app.db.service;
 
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.ops.DiskBudget;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.storage.FakeDisk;
@@ -14,9 +15,12 @@ import org.junit.jupiter.api.AfterEach;
 abstract class TransferFixture {
   final FakeRecordStore source = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
   final FakeRecordStore target = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
+  volatile DiskBudget.Level level = DiskBudget.Level.ALL_WRITES;
   final GroupCommitter committer =
       new GroupCommitter(
           target,
+          target::apply,
+          () -> level,
           new GroupCommitter.Bounds(64, 1 << 20),
           new ConfirmedClock(Samples.CLOCK),
           Ticker.system(),

@@ -2,6 +2,8 @@ package network.wcn.app.node.service;
 
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,14 +15,19 @@ import java.util.stream.IntStream;
 import network.wcn.client.Change;
 import network.wcn.client.ClientNode;
 import network.wcn.client.NodeProbe;
+import network.wcn.client.OperationException;
+import network.wcn.client.RecordHandle;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
+import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkTarget;
@@ -36,14 +43,16 @@ class ConditionalWritesIT {
   private static final int STEPS = 60;
 
   private static WcnClient connect(LocalNetwork network, int slot) {
+    return builderFor(network, slot).maxRetries(100).connect();
+  }
+
+  private static WcnClientBuilder builderFor(LocalNetwork network, int slot) {
     LinkTarget node = network.node(slot, Api.COORDINATOR);
     return WcnClient.builder()
         .secretKey(LocalNetwork.CLIENT)
         .bootstrap(new ClientNode(Optional.empty(), node.peer(), node.address()))
         .connectTimeout(Duration.ofMinutes(1))
-        .operationTimeout(Duration.ofMinutes(1))
-        .maxRetries(100)
-        .connect();
+        .operationTimeout(Duration.ofMinutes(1));
   }
 
   /** The counter is the length of the value. */
@@ -104,6 +113,38 @@ class ConditionalWritesIT {
                 .features(network.view().nodes(slot).getFirst(), Duration.ofMinutes(1))
                 .contains(ClusterMethod.LONG_LIFETIMES_FEATURE));
       }
+    }
+  }
+
+  @Test
+  void fullDisksRefuseOnlyTheConditionalWritesThatAddAValue(@TempDir Path directory)
+      throws Exception {
+    Bytes mine = Bytes.utf8("mine");
+    Bytes theirs = Bytes.utf8("theirs");
+    Duration hour = Duration.ofHours(1);
+    try (LocalNetwork network = new LocalNetwork(directory, 3, WallClock.system());
+        WcnClient patient = connect(network, 0);
+        WcnClient hasty = builderFor(network, 0).maxRetries(0).connect()) {
+      RecordHandle lock = patient.namespace(TestNetwork.NAMESPACE).at("lock");
+      RecordVersion taken = lock.setIfAbsent(mine, hour).orElseThrow();
+      for (int slot = 0; slot < 3; slot++) {
+        network.fillDisk(slot);
+      }
+
+      assertEquals(Optional.empty(), lock.setIfAbsent(theirs, hour));
+      RecordVersion renewed = lock.setIfVersion(taken, mine, hour.multipliedBy(2)).orElseThrow();
+      OperationException refused =
+          assertThrows(
+              OperationException.class,
+              () ->
+                  hasty
+                      .namespace(TestNetwork.NAMESPACE)
+                      .at("lock")
+                      .setIfVersion(renewed, theirs, hour));
+      assertEquals(OperationException.Kind.INTERNAL, refused.kind());
+      assertEquals(Optional.of(Refusal.diskFull()), refused.refusal());
+      assertTrue(lock.delIfVersion(renewed));
+      assertEquals(Optional.empty(), lock.get());
     }
   }
 }

@@ -84,12 +84,14 @@ public final class LocalNetwork implements AutoCloseable {
 
   private static final int OPERATORS = 5;
   private static final int CLOSED_PORT = 9;
+  private static final long DEFAULT_RESERVE_BYTES = 128 << 20;
 
   private final Path directory;
   private final WallClock clock;
   private final Ticker ticker = Ticker.system();
   private final Map<String, Server> servers = new LinkedHashMap<>();
   private final FakeCluster cluster;
+  private long reserveBytes = DEFAULT_RESERVE_BYTES;
   private final RpcTransport inspector = transport(key(19));
   private final List<Operator> operators = new ArrayList<>();
 
@@ -292,6 +294,15 @@ public final class LocalNetwork implements AutoCloseable {
         ConcurrentHashMap.newKeySet());
   }
 
+  /** Restarts a database with a reserve so large that it takes only deletes and TTL changes. */
+  public void fillDisk(int slot) throws IOException {
+    stop("db" + slot);
+    reserveBytes = Files.getFileStore(directory).getUsableSpace() * 3 / 2;
+    startDatabase(slot, directoryOf(slot));
+    reserveBytes = DEFAULT_RESERVE_BYTES;
+    await().until(() -> reasons("db" + slot).contains(Unready.DISK_FULL));
+  }
+
   /** Starts an operator's database on {@code data}. */
   public void startDatabase(int slot, Path data) {
     startDatabase("db" + slot, slot, operators.get(slot), data);
@@ -303,13 +314,22 @@ public final class LocalNetwork implements AutoCloseable {
     DatabaseSettings settings =
         DatabaseSettings.from(
             Map.of(
-                "SECRET_KEY", key.secretText(),
-                "PRIMARY_RPC_SERVER_PORT", String.valueOf(operator.databasePort),
-                "SECONDARY_RPC_SERVER_PORT", String.valueOf(operator.bulkPort),
-                "METRICS_SERVER_PORT", "0",
-                "ADMIN_SERVER_PORT", "0",
-                "DB_MAX_IDLE_CONNECTION_TIMEOUT_MS", "20000",
-                "ROCKSDB_DIR", data.toString()));
+                "SECRET_KEY",
+                key.secretText(),
+                "PRIMARY_RPC_SERVER_PORT",
+                String.valueOf(operator.databasePort),
+                "SECONDARY_RPC_SERVER_PORT",
+                String.valueOf(operator.bulkPort),
+                "METRICS_SERVER_PORT",
+                "0",
+                "ADMIN_SERVER_PORT",
+                "0",
+                "DB_MAX_IDLE_CONNECTION_TIMEOUT_MS",
+                "20000",
+                "STORAGE_FREE_RESERVE_BYTES",
+                String.valueOf(reserveBytes),
+                "ROCKSDB_DIR",
+                data.toString()));
     start(
         name,
         new DatabaseServer(

@@ -38,7 +38,7 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
   private static final int MAX_FIELDS_PASSED = 64;
 
   /** Returns the key of the acceptor's state for {@code record}. */
-  static RecordKey stateKey(RecordKey record) {
+  public static RecordKey stateKey(RecordKey record) {
     Bytes rest =
         record instanceof RecordKey.Field field
             ? Bytes.of((byte) 1).concat(field.field())

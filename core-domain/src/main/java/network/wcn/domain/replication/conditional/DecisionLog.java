@@ -138,6 +138,12 @@ public record DecisionLog(
         .or(() -> digest);
   }
 
+  /** Returns whether this log has decided {@code request}, or is unable to tell. */
+  public boolean mayHaveDecided(Operation.CompareAndSet request) {
+    return !request.write().version().isAfter(horizon)
+        || decisions.stream().anyMatch(decision -> decision.id() == request.id());
+  }
+
   /** Evaluates a request's condition, or returns its earlier outcome if the request is a retry. */
   public Proposal decide(Operation.CompareAndSet request, Observed observed, long nowUnixSeconds) {
     RecordVersion requested = request.write().version();

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.ReplicaMessages;
@@ -31,19 +32,27 @@ final class BallotRound {
   private final PendingCalls calls;
   private final Quorum quorum;
   private final ReplicaRequest request;
+  private final Predicate<Vote> isUsable;
   private final int round;
   private final Failures failures;
   private final Set<Integer> asked = new HashSet<>();
   private final Set<Integer> possible;
   private final Set<Integer> capable;
   private final Map<Integer, Vote> granted = new LinkedHashMap<>();
+  private final Set<Integer> full = new HashSet<>(0);
   private int voteCount;
   private boolean lacksMap = true;
 
-  BallotRound(PendingCalls calls, ReplicaRequest request) {
+  BallotRound(PendingCalls calls, ReplicaRequest.Paxos request) {
+    this(calls, request, _ -> true);
+  }
+
+  /** Makes a round in which only the votes that are {@code isUsable} count towards a quorum. */
+  BallotRound(PendingCalls calls, ReplicaRequest.Paxos request, Predicate<Vote> isUsable) {
     this.calls = calls;
     this.quorum = calls.context().quorum();
     this.request = request;
+    this.isUsable = isUsable;
     this.round = calls.newRound();
     this.failures = new Failures(quorum.replicas().size());
     this.possible = new HashSet<>(quorum.replicas());
@@ -66,6 +75,11 @@ final class BallotRound {
 
   Map<Integer, Vote> granted() {
     return granted;
+  }
+
+  /** Returns the replicas that have refused because their disks are full. */
+  Set<Integer> fullReplicas() {
+    return full;
   }
 
   /** Returns whether none of the replicas that have promised has a map with the record's key. */
@@ -111,6 +125,9 @@ final class BallotRound {
     if (!vote.isComplete() && quorum.primary().replicas().contains(replica)) {
       return failed(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
     }
+    if (!isUsable.test(vote)) {
+      return failed(replica, reply);
+    }
     granted.put(replica, vote);
     lacksMap &= ReplicaMessages.lacksMap(response);
     return quorum.isReachedBy(granted.keySet()) ? new Result.Granted() : new Result.Open();
@@ -118,6 +135,9 @@ final class BallotRound {
 
   private Result failed(int replica, ReplicaReply reply) {
     failures.add(reply);
+    if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
+      full.add(replica);
+    }
     possible.remove(replica);
     if (quorum.isReachedBy(possible)) {
       askAll();

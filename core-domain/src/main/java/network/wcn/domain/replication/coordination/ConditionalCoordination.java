@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.operation.Answer;
@@ -14,7 +13,6 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -40,6 +38,14 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  *                    ▲   │ outbid, or not its turn              │ outbid
  *                    │   ▼                                      │
  *                   Waiting ◀───────────────────────────────────┘
+ * </pre>
+ *
+ * <p>Replicas with full disks promise, but refuse to accept a new value. Others may have accepted
+ * it, and a later proposer could then choose it. So the proposer withdraws the request before it
+ * reports the failure: with a higher ballot, it has a quorum accept a log without the request.
+ *
+ * <pre>
+ *  Accepting ─▶ PreparingWithdrawal ─▶ AcceptingWithdrawal ─▶ "the disk is full"
  * </pre>
  *
  * @see "docs/use/compare-and-set.md"
@@ -83,7 +89,13 @@ final class ConditionalCoordination extends Coordination {
   private record Accepting(BallotRound votes, Answer answer, Optional<StoredRecord> uncommitted)
       implements State {}
 
-  private record Committing(int round, Answer answer, Set<Integer> holders) implements State {}
+  private record Committing(int round, Answer answer, Set<Integer> holders, Set<Integer> full)
+      implements State {}
+
+  /** Only the promises of replicas that have not accepted the request count. */
+  private record PreparingWithdrawal(BallotRound votes) implements State {}
+
+  private record AcceptingWithdrawal(BallotRound votes) implements State {}
 
   /** Decides the request, given the log and the record that a quorum holds. */
   private interface Rule {
@@ -105,6 +117,12 @@ final class ConditionalCoordination extends Coordination {
   private int pauses;
   private boolean hasJustPaused = true;
   private boolean hasProposed;
+
+  /** Whether the only replica may still decide the request itself. No ballot prevents that. */
+  private boolean mayBeDecidedLocally;
+
+  /** The replicas that had no room for the proposal. If there are any, it is being withdrawn. */
+  private Set<Integer> fullReplicas = Set.of();
 
   ConditionalCoordination(
       Operation.CompareAndSet request, CoordinationContext context, boolean excludesReference) {
@@ -134,7 +152,7 @@ final class ConditionalCoordination extends Coordination {
       return;
     }
     state = new Delegating();
-    hasProposed = true;
+    mayBeDecidedLocally = true;
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
@@ -149,11 +167,11 @@ final class ConditionalCoordination extends Coordination {
       return;
     }
     if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
-      hasProposed = false;
+      mayBeDecidedLocally = false;
       refuse(Refusal.diskFull());
       return;
     }
-    hasProposed =
+    mayBeDecidedLocally =
         switch (reply) {
           case ReplicaReply.Failed(var reason) -> reason != ReplicaReply.Reason.UNREACHABLE;
           case ReplicaReply.Answered(StorageResponse.Refused(var refusal)) ->
@@ -167,6 +185,10 @@ final class ConditionalCoordination extends Coordination {
     if (++ballots > MAX_BALLOTS) {
       refuse(
           Refusal.internal("too many concurrent conditional writes to this record; retry later"));
+      return;
+    }
+    if (!fullReplicas.isEmpty()) {
+      prepareWithdrawal(request.orElseThrow());
       return;
     }
     ReadPlan plan = context.plan();
@@ -207,6 +229,17 @@ final class ConditionalCoordination extends Coordination {
           commit(accepting);
         }
       }
+      case PreparingWithdrawal(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          proposeWithdrawal(votes);
+        }
+      }
+      case AcceptingWithdrawal(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          hasProposed = false;
+          refuse(Refusal.diskFull());
+        }
+      }
       case Committing committing when committing.round == call.round() ->
           onCommitted(committing, call.replica(), reply);
       case Surveying _, Committing _, Waiting _ -> {}
@@ -221,11 +254,54 @@ final class ConditionalCoordination extends Coordination {
           return true;
         }
         case BallotRound.Result.Outbid(RecordVersion higher) -> retryAbove(higher);
-        case BallotRound.Result.Failed(Refusal refusal) -> refuse(refusal);
+        case BallotRound.Result.Failed(Refusal refusal) -> onRoundFailed(votes, refusal);
         case BallotRound.Result.Open _ -> {}
       }
     }
     return false;
+  }
+
+  private void onRoundFailed(BallotRound votes, Refusal refusal) {
+    if (state instanceof Accepting && request.isPresent() && !votes.fullReplicas().isEmpty()) {
+      fullReplicas = votes.fullReplicas();
+      retryAbove(ballot, Duration.ZERO);
+    } else {
+      refuse(fullReplicas.isEmpty() ? refusal : Refusal.diskFull());
+    }
+  }
+
+  /** Asks the full replicas first, because the others may have accepted values of rivals too. */
+  private void prepareWithdrawal(Operation.CompareAndSet withdrawn) {
+    BallotRound votes =
+        new BallotRound(
+            calls,
+            new ReplicaRequest.Prepare(write.recordKey(), ballot),
+            vote ->
+                DecisionLog.of(vote.accepted(), context.nowUnixSeconds())
+                    .filter(log -> !log.mayHaveDecided(withdrawn))
+                    .isPresent());
+    state = new PreparingWithdrawal(votes);
+    votes.begin(fullReplicas);
+  }
+
+  /** Proposes the highest log unchanged. Once it is chosen, no log of a lower ballot can be. */
+  private void proposeWithdrawal(BallotRound promises) {
+    state = new AcceptingWithdrawal(askToAccept(highestLog(promises).orElseThrow(), promises));
+  }
+
+  /** Returns the log with the highest ballot among the promises, or empty if it is unreadable. */
+  private Optional<DecisionLog> highestLog(BallotRound promises) {
+    Optional<StoredRecord> accepted =
+        promises.granted().values().stream()
+            .flatMap(vote -> vote.accepted().stream())
+            .reduce(StoredRecord::merge);
+    return DecisionLog.of(accepted, context.nowUnixSeconds());
+  }
+
+  private BallotRound askToAccept(DecisionLog log, BallotRound promises) {
+    return askForVotes(
+        new ReplicaRequest.Accept(write.recordKey(), ballot, DecisionLogFormat.encode(log, ballot)),
+        promises.granted().keySet());
   }
 
   /**
@@ -262,19 +338,14 @@ final class ConditionalCoordination extends Coordination {
 
   private void onPromised(BallotRound promises) {
     long now = context.nowUnixSeconds();
-    Map<Integer, Vote> votes = promises.granted();
-    Optional<StoredRecord> accepted =
-        votes.values().stream()
-            .flatMap(vote -> vote.accepted().stream())
-            .reduce(StoredRecord::merge);
-    Optional<DecisionLog> highest = DecisionLog.of(accepted, now);
+    Optional<DecisionLog> highest = highestLog(promises);
     if (highest.isEmpty()) {
       refuse(Refusal.internal("this node cannot read the record's log of conditional writes"));
       return;
     }
     DecisionLog log = highest.get();
     List<Optional<StoredRecord>> digests =
-        votes.values().stream()
+        promises.granted().values().stream()
             .map(vote -> vote.digest().filter(digest -> digest.header().isRemembered(now)))
             .distinct()
             .toList();
@@ -317,10 +388,7 @@ final class ConditionalCoordination extends Coordination {
     hasProposed = true;
     state =
         new Accepting(
-            askForVotes(
-                new ReplicaRequest.Accept(
-                    write.recordKey(), ballot, DecisionLogFormat.encode(proposal.log(), ballot)),
-                promises.granted().keySet()),
+            askToAccept(proposal.log(), promises),
             proposal.answer(),
             digests.stream()
                 .flatMap(digest -> proposal.log().writeMissingIn(digest).stream())
@@ -333,7 +401,7 @@ final class ConditionalCoordination extends Coordination {
       return;
     }
     int round = calls.newRound();
-    state = new Committing(round, chosen.answer, new HashSet<>());
+    state = new Committing(round, chosen.answer, new HashSet<>(), new HashSet<>(0));
     // As a repair, the write is accepted even if it follows a version from the future.
     StoredRecord record = chosen.uncommitted.get();
     calls.askAll(
@@ -346,11 +414,16 @@ final class ConditionalCoordination extends Coordination {
   private void onCommitted(Committing committing, int replica, ReplicaReply reply) {
     if (reply.isDone()) {
       committing.holders.add(replica);
+    } else if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
+      committing.full.add(replica);
     }
     if (context.quorum().isReachedBy(committing.holders)) {
       calls.answer(StorageResponse.of(committing.answer));
     } else if (calls.outstanding(Purpose.QUERY, committing.round) == 0) {
-      refuse(Refusal.network("the record could not be written to a majority of its replicas"));
+      refuse(
+          committing.full.isEmpty()
+              ? Refusal.network("the record could not be written to a majority of its replicas")
+              : Refusal.diskFull());
     }
   }
 
@@ -393,6 +466,8 @@ final class ConditionalCoordination extends Coordination {
       case Waiting _ when wake == WAKE_RETRY -> prepare();
       case Preparing(BallotRound votes) when wake == votes.round() -> votes.askAll();
       case Accepting accepting when wake == accepting.votes.round() -> accepting.votes.askAll();
+      case PreparingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
+      case AcceptingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
       case Surveying survey when wake == survey.wake -> onPromised(survey.votes);
       case Waiting _,
           Delegating _,
@@ -400,12 +475,14 @@ final class ConditionalCoordination extends Coordination {
           Surveying _,
           Reading _,
           Accepting _,
+          PreparingWithdrawal _,
+          AcceptingWithdrawal _,
           Committing _ -> {}
     }
   }
 
   @Override
   void refuse(Refusal refusal) {
-    super.refuse(hasProposed ? refusal.withUnknownOutcome() : refusal);
+    super.refuse(hasProposed || mayBeDecidedLocally ? refusal.withUnknownOutcome() : refusal);
   }
 }

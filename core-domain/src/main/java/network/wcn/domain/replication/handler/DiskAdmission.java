@@ -14,6 +14,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.conditional.DecisionLogFormat;
 import network.wcn.domain.verified.SignedRecord;
 
@@ -22,11 +23,11 @@ import network.wcn.domain.verified.SignedRecord;
  * the rule is the same for a client's write, a compare-and-set, a repair and a bulk copy.
  *
  * <pre>
- *  effect of the merge                                   accepted down to the level
- *  adds a value                                          ALL_WRITES
- *  adds a tombstone, a TTL, or a promise or decision     DELETES_AND_TTLS
- *  deletes a stored value, or is a Paxos step that may   DELETES_OF_STORED_VALUES
- *  none                                                  NO_WRITES; nothing is written
+ *  effect of the merge                                  strictest level that accepts it
+ *  adds a value that the database does not hold         ALL_WRITES
+ *  adds a tombstone, a TTL, a promise or a decision     DELETES_AND_TTLS
+ *  deletes a stored value, or is a Paxos step on one    DELETES_OF_STORED_VALUES
+ *  none                                                 NO_WRITES, because nothing is written
  * </pre>
  *
  * @param stored returns the database's records, dead or alive; not called while the disk has room
@@ -53,7 +54,9 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     if (before.filter(after::equals).isPresent()) {
       return Verdict.SKIP;
     }
-    return level.compareTo(lastLevelFor(key, before, after)) <= 0 ? Verdict.STORE : Verdict.REFUSE;
+    return level.compareTo(strictestLevelFor(key, before, after)) <= 0
+        ? Verdict.STORE
+        : Verdict.REFUSE;
   }
 
   /**
@@ -75,42 +78,51 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   }
 
   /** Returns the strictest level that accepts a change from {@code before} to {@code after}. */
-  private Level lastLevelFor(RecordKey key, Optional<StoredRecord> before, StoredRecord after) {
+  private Level strictestLevelFor(
+      RecordKey key, Optional<StoredRecord> before, StoredRecord after) {
     // Nodes store the progress of a migration, which may move data away.
     if (key.namespace().equals(Namespace.OF_NODES)) {
       return Level.DELETES_OF_STORED_VALUES;
     }
     Optional<RecordKey> target = Acceptor.recordOf(key);
     if (target.isPresent()) {
-      return lastLevelForPaxos(target.get(), valueInLog(before), valueInLog(Optional.of(after)));
+      return strictestLevelForPaxos(
+          target.get(), writeInLog(before), writeInLog(Optional.of(after)));
     }
     if (isDelete(key, after)) {
       return holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
     }
-    // Empty values carry the TTL of a Redis hash.
-    return after.payload().isEmpty() || hasPayload(before, after.payload())
+    // A value that was accepted into the decision log must be committed, or no later
+    // compare-and-set of the record could finish.
+    return levelForValue(after.payload(), before, writeInLog(stored.apply(Acceptor.stateKey(key))));
+  }
+
+  /** A decision log contains its latest write, whose value may be new to this database. */
+  private Level strictestLevelForPaxos(
+      RecordKey target, Optional<StoredRecord> loggedBefore, Optional<StoredRecord> loggedAfter) {
+    Optional<StoredRecord> record = stored.apply(target);
+    if (holdsValue(target, loggedAfter) && !loggedAfter.equals(loggedBefore)) {
+      return levelForValue(loggedAfter.get().payload(), record, loggedBefore);
+    }
+    return holdsValue(target, record) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
+  }
+
+  /** An empty value needs no more room than a TTL. The gateway stores the TTL of a hash in one. */
+  private static Level levelForValue(
+      Bytes value, Optional<StoredRecord> record, Optional<StoredRecord> logged) {
+    return value.isEmpty() || hasPayload(record, value) || hasPayload(logged, value)
         ? Level.DELETES_AND_TTLS
         : Level.ALL_WRITES;
   }
 
-  /** A decision log contains the value of its latest write, which may be new to this database. */
-  private Level lastLevelForPaxos(RecordKey target, Bytes loggedBefore, Bytes loggedAfter) {
-    Optional<StoredRecord> record = stored.apply(target);
-    if (loggedAfter.isEmpty() || loggedAfter.equals(loggedBefore)) {
-      return holdsValue(target, record) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
-    }
-    return hasPayload(record, loggedAfter) ? Level.DELETES_AND_TTLS : Level.ALL_WRITES;
-  }
-
-  /** Returns the value in an acceptor's state, or empty bytes. An unreadable log counts as one. */
-  private static Bytes valueInLog(Optional<StoredRecord> state) {
-    if (state.isEmpty()) {
-      return Bytes.empty();
-    }
-    Bytes encoded = state.get().payload();
-    return DecisionLogFormat.decode(encoded, state.get().header().payloadVersion())
-        .map(log -> log.write().map(StoredRecord::payload).orElse(Bytes.empty()))
-        .orElse(encoded);
+  /** Returns the write in an acceptor's state. An unreadable log counts as a value itself. */
+  private static Optional<StoredRecord> writeInLog(Optional<StoredRecord> state) {
+    return state
+        .filter(own -> own.header().kind() == PayloadKind.VALUE)
+        .flatMap(own ->
+            DecisionLogFormat.decode(own.payload(), own.header().payloadVersion())
+                .map(DecisionLog::write)
+                .orElse(state));
   }
 
   private static boolean hasPayload(Optional<StoredRecord> record, Bytes payload) {

@@ -1,0 +1,141 @@
+package network.wcn.domain.replication.handler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.ops.DiskBudget.Level;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.DecisionLog;
+import network.wcn.domain.replication.conditional.DecisionLogFormat;
+import network.wcn.domain.replication.handler.DiskAdmission.Verdict;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class DiskAdmissionTest {
+  private static final RecordKey KEY =
+      new RecordKey.Field(Namespace.SHARED, Bytes.utf8("map"), Bytes.utf8("field"));
+  private static final RecordKey STATE = Acceptor.stateKey(KEY);
+
+  private final Map<RecordKey, StoredRecord> stored = new HashMap<>();
+
+  private static StoredRecord value(String text, long version) {
+    return StoredRecord.value(Bytes.utf8(text), Expiration.NEVER, new RecordVersion(version));
+  }
+
+  private static StoredRecord tombstone(long version) {
+    return StoredRecord.tombstone(new RecordVersion(version));
+  }
+
+  private static StoredRecord ttl(long version) {
+    return StoredRecord.bareExpiration(Expiration.NEVER, new RecordVersion(version));
+  }
+
+  private static StoredRecord logOf(StoredRecord write, long ballot) {
+    RecordVersion version = new RecordVersion(ballot);
+    DecisionLog log =
+        new DecisionLog(Optional.of(write), List.of(), RecordVersion.NONE, Optional.empty());
+    return StoredRecord.value(DecisionLogFormat.encode(log, version), Expiration.NEVER, version);
+  }
+
+  private DiskAdmission at(Level level) {
+    return new DiskAdmission(level, key -> Optional.ofNullable(stored.get(key)));
+  }
+
+  private void assertStoredDownTo(Level strictest, RecordKey key, StoredRecord incoming) {
+    assertEquals(Verdict.STORE, at(strictest).verdictOn(key, incoming));
+    assertEquals(Verdict.REFUSE, at(strictest.stricter().orElseThrow()).verdictOn(key, incoming));
+  }
+
+  @Test
+  void aDiskWithRoomIsNotRead() {
+    DiskAdmission admission =
+        new DiskAdmission(
+            Level.ALL_WRITES,
+            key -> {
+              throw new AssertionError(key);
+            });
+
+    assertEquals(Verdict.STORE, admission.verdictOn(KEY, value("v", 1)));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = "ALL_WRITES", mode = EnumSource.Mode.EXCLUDE)
+  void whatChangesNothingIsSkipped(Level level) {
+    stored.put(KEY, value("v", 5));
+
+    for (StoredRecord incoming : List.of(value("v", 5), value("older", 4), tombstone(4), ttl(4))) {
+      assertEquals(Verdict.SKIP, at(level).verdictOn(KEY, incoming));
+    }
+  }
+
+  @Test
+  void aNewValueNeedsRoom() {
+    assertStoredDownTo(Level.ALL_WRITES, KEY, value("v", 5));
+    stored.put(KEY, value("v", 5));
+    assertStoredDownTo(Level.ALL_WRITES, KEY, value("w", 6));
+  }
+
+  @Test
+  void whatAddsNoValueMayUseHalfOfTheReserve() {
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, tombstone(6));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, value("", 6));
+    stored.put(KEY, value("v", 5));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, ttl(6));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, value("v", 6));
+  }
+
+  @Test
+  void deletesOfValuesAndTheProgressOfMigrationsAreRefusedLast() {
+    stored.put(KEY, value("v", 5));
+
+    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, KEY, tombstone(6));
+    assertStoredDownTo(
+        Level.DELETES_OF_STORED_VALUES,
+        new RecordKey.Single(Namespace.OF_NODES, KEY.key()),
+        value("v", 1));
+  }
+
+  @Test
+  void aPaxosStepIsJudgedByTheValueInItsLog() {
+    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, ttl(10));
+    stored.put(KEY, value("v", 5));
+    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, STATE, ttl(10));
+    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, STATE, logOf(tombstone(6), 10));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, logOf(value("v", 6), 10));
+    assertStoredDownTo(Level.ALL_WRITES, STATE, logOf(value("w", 6), 10));
+    assertStoredDownTo(Level.ALL_WRITES, STATE, value("an unreadable log", 10));
+  }
+
+  @Test
+  void anAcceptedValueMayBeProposedAgainAndCommitted() {
+    stored.put(STATE, logOf(value("w", 6), 10));
+
+    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, logOf(value("w", 6), 11));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, value("w", 6));
+  }
+
+  @Test
+  void aGuardedWriteIsStoredWholeOrNotAtAll() {
+    var result =
+        new GuardedWrite.Result(
+            Map.of(STATE, ttl(10), KEY, value("v", 5)), StorageResponse.of(Answer.Done.INSTANCE));
+
+    assertEquals(
+        new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull())),
+        at(Level.DELETES_AND_TTLS).admit(result));
+  }
+}
