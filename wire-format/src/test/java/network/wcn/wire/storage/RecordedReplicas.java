@@ -27,11 +27,11 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.conditional.Acceptor;
-import network.wcn.domain.replication.conditional.LocalDecision;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
+import network.wcn.domain.replication.handler.ReplicaHandler;
+import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -104,7 +104,7 @@ final class RecordedReplicas implements RepairBudget {
         }
         case CoordinatorEffect.WakeAfter(int wake, _) -> effects.addAll(coordination.onWake(wake));
         case CoordinatorEffect.Ask ask ->
-            effects.addAll(coordination.onReply(ask.call(), call(ask.replica(), ask.request())));
+            effects.addAll(coordination.onReply(ask.call(), call(ask.replica(), ask.message())));
       }
     }
   }
@@ -126,21 +126,15 @@ final class RecordedReplicas implements RepairBudget {
     return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response));
   }
 
-  /** Dispatches as a database does. */
   private StorageResponse serve(int replica, StorageRequest request) {
     Store store = stores.get(replica);
     MissingShards missing =
         isIncomplete && replica == 0 ? MissingShards.all(1) : MissingShards.NONE;
     StorageReads reads = new StorageReads(store, PageLimits.DEFAULT, () -> missing, () -> false);
-    return switch (request.operation()) {
-      case Operation.RecordRead read
-          when request.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot ->
-          store.apply(new Acceptor(read.recordKey(), ballot, reads, NOW * 1_000));
-      case Operation.CompareAndSet write
-          when request.trailer().orElse(null) instanceof RequestTrailer.Read asked ->
-          store.apply(new LocalDecision(write, reads, asked.nowUnixSeconds(), NOW * 1_000));
-      case Operation.Write write -> {
-        store.merge(write.recordKey(), request.incoming().orElseThrow());
+    return switch (new ReplicaHandler(reads, () -> missing).handle(request, NOW * 1_000)) {
+      case ReplicaStep.CommitGuarded(_, var write) -> store.apply(write);
+      case ReplicaStep.Commit(_, var key, var record) -> {
+        store.merge(key, record);
         yield StorageResponse.of(Answer.Done.INSTANCE);
       }
       default -> throw new AssertionError(request);
