@@ -249,7 +249,7 @@ final class GroupCommitter implements AutoCloseable {
   private void commitUntilClosed() {
     try {
       for (List<Pending> batch = take(); !batch.isEmpty(); batch = take()) {
-        commit(batch, diskLevel.get());
+        commit(batch);
       }
     } finally {
       takeRest().forEach(pending -> pending.refuse(CLOSING));
@@ -291,6 +291,18 @@ final class GroupCommitter implements AutoCloseable {
     List<Pending> rest = List.copyOf(waiting);
     waiting.clear();
     return rest;
+  }
+
+  private void commit(List<Pending> batch) {
+    DiskBudget.Level level;
+    try {
+      level = diskLevel.get();
+    } catch (RuntimeException failure) {
+      Refusal why = StoreRefusals.log("A measurement of the disk", failure);
+      batch.forEach(pending -> pending.refuse(why));
+      return;
+    }
+    commit(batch, level);
   }
 
   private void commit(List<Pending> batch, DiskBudget.Level level) {
