@@ -66,7 +66,7 @@ class ReopeningIT {
     }
 
     @Override
-    public void writing(List<Merge> merges, RestorableStore store) {
+    public void writing(List<Merge> merges) {
       if (refuses) {
         throw new StoreException(StoreException.Kind.DISK_FULL, "as it was told to");
       }
