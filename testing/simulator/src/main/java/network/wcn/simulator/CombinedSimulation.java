@@ -1,5 +1,6 @@
 package network.wcn.simulator;
 
+import network.wcn.domain.identity.Namespace;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -180,6 +181,13 @@ public final class CombinedSimulation {
     long liveBytes =
         workload.records().stream()
             .mapToLong(record -> SimulatedStore.sizeOf(record.key, record.maxValueBytes()))
+            .sum();
+    // The log of a compare-and-set repeats its value, and under a wrong clock it expires late.
+    liveBytes +=
+        world.operators.stream()
+            .flatMap(each -> each.database.export(key -> key.namespace().equals(Namespace.OF_BALLOTS)).stream())
+            .distinct()
+            .mapToLong(log -> SimulatedStore.sizeOf(log.key(), log.record().payload().size()))
             .sum();
     for (int slot = 0; slot < world.operators.size(); slot++) {
       SimulatedDisk disk = world.operator(slot).database.disk;

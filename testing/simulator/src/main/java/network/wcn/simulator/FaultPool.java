@@ -1,5 +1,6 @@
 package network.wcn.simulator;
 
+import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -17,12 +18,14 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.ops.DiskBudget;
 
 /**
- * Starts and ends the faults of a {@link CombinedSimulation}. Each run draws about half of the
+ * Starts and ends the faults of a {@link CombinedSimulation}. Each run draws three to five
  * kinds, and its faults overlap freely. The only limit is that one replica at a time loses data.
  */
 final class FaultPool {
-  private static final List<Long> CLOCK_ERROR_SECONDS =
-      List.of(150L, 150L, 7_200L, 3 * 86_400L, 365 * 86_400L);
+  /** As much as a client's clock may be ahead of a database's. */
+  private static final long SMALL_ERROR_SECONDS = 150;
+
+  private static final List<Long> CLOCK_ERROR_SECONDS = List.of(SMALL_ERROR_SECONDS, 7_200L, 3 * 86_400L, 365 * 86_400L);
 
   /** What can go wrong. */
   private enum Kind {
@@ -39,7 +42,7 @@ final class FaultPool {
 
   private final World world;
   private final SplittableRandom random;
-  private final List<Kind> kinds = new ArrayList<>();
+  private final List<Kind> kinds;
   private final Map<Integer, SimulatedDirectory> backups = new HashMap<>();
   private final Set<Integer> away = new TreeSet<>();
   private final Set<Integer> full = new TreeSet<>();
@@ -63,12 +66,17 @@ final class FaultPool {
       IntStream.range(0, random.nextInt(1, 4)).forEach(_ -> ofOldRelease.add(anySlot()));
       ofOldRelease.forEach(slot -> database(slot).gc.disableFullRepair());
     }
-    while (kinds.size() < 3) {
-      kinds.clear();
-      Arrays.stream(Kind.values())
-          .filter(kind -> isSupported(kind) && random.nextInt(kind == Kind.ABSENCE ? 5 : 2) > 0)
-          .forEach(kinds::add);
+    List<Kind> supported =
+        new ArrayList<>(Arrays.stream(Kind.values()).filter(this::isSupported).toList());
+    Collections.shuffle(supported, random);
+    // Most bugs need a replica that misses writes.
+    for (Kind common : List.of(Kind.FULL_DISK, Kind.ABSENCE)) {
+      if (random.nextBoolean()) {
+        supported.remove(common);
+        supported.addFirst(common);
+      }
     }
+    this.kinds = supported.subList(0, Math.min(supported.size(), random.nextInt(3, 6)));
     world.trace(() -> kinds + ", 0.5.0: " + ofOldRelease + ", " + world.traits);
   }
 
@@ -126,24 +134,23 @@ final class FaultPool {
   /** Starts or ends one fault. */
   void step() {
     observe();
-    if (random.nextInt(4) == 0 || backups.isEmpty()) {
+    if (random.nextInt(12) == 0 || backups.isEmpty()) {
       slots().forEach(slot -> backups.put(slot, database(slot).snapshot()));
     }
-    Kind kind = kinds.get(random.nextInt(kinds.size()));
+    Kind kind =
+        areClocksWrong() && random.nextBoolean()
+            ? Kind.CLOCK_STEP
+            : kinds.get(random.nextInt(kinds.size()));
     switch (kind) {
       case ABSENCE -> toggleAbsence();
       case FULL_DISK -> toggleFullDisks();
       case QUOTA -> setOverQuota(!isOverQuota);
       case LOST_DISK, RESTORE, CORRUPTION -> loseData(kind, anySlot());
       case REPLACEMENT, GROWTH -> migrate(kind);
-      case CLOCK_STEP ->
-          setClockError(
-              clockErrorSeconds != 0 && random.nextBoolean()
-                  ? 0
-                  : CLOCK_ERROR_SECONDS.get(random.nextInt(CLOCK_ERROR_SECONDS.size())));
+      case CLOCK_STEP -> stepClocks();
     }
     mayHaveMissedClockStep |=
-        (clockErrorSeconds != 0 || world.clocks.wereSetBack())
+        (areClocksWrong() || world.clocks.wereSetBack())
             && (isCopying() || isAnyReplicaMissingWrites());
     world.wake();
   }
@@ -200,8 +207,7 @@ final class FaultPool {
       return;
     }
     DiskBudget.Level level =
-        random.nextInt(3) > 0
-            ? DiskBudget.Level.DELETES_AND_TTLS
+        random.nextBoolean() ? DiskBudget.Level.DELETES_AND_TTLS
             : DiskBudget.Level.values()[random.nextInt(2, 4)];
     for (int slot : random.nextInt(4) == 0 ? slots() : List.of(anySlot())) {
       world.trace(() -> "the disk of operator " + slot + " fills: " + level);
@@ -253,9 +259,7 @@ final class FaultPool {
 
   /** Changes of the view are dated by the voters' clocks, so none is made while these are wrong. */
   private void migrate(Kind kind) {
-    if (clockErrorSeconds != 0) {
-      return;
-    }
+    if (areClocksWrong()) { return; }
     if (isMigrating()) {
       if (random.nextInt(4) == 0) {
         world.trace(() -> "the migration is aborted");
@@ -288,6 +292,20 @@ final class FaultPool {
     world.trace(() -> "migration to " + layout.replicas() + " replicas on " + layout.slots());
     beginCopy(layout.slots());
     world.chain.callsToStart(layout).forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
+  }
+
+  /** Sets right clocks ahead, or corrects wrong ones, either roughly or exactly. */
+  private void stepClocks() {
+    if (!areClocksWrong()) {
+      setClockError(CLOCK_ERROR_SECONDS.get(random.nextInt(CLOCK_ERROR_SECONDS.size())));
+    } else {
+      boolean isRough = clockErrorSeconds > SMALL_ERROR_SECONDS && random.nextBoolean();
+      setClockError(isRough ? SMALL_ERROR_SECONDS : 0);
+    }
+  }
+
+  private boolean areClocksWrong() {
+    return clockErrorSeconds != 0;
   }
 
   /** Puts all clocks so far ahead of the true time. */

@@ -525,7 +525,7 @@ public final class SeededBugs {
               OutageBugs.ALL,
               AbsenceBugs.ALL,
               ConditionalBugs.ALL,
-              ClockBugs.ALL)
+              ClockBugs.ALL, CombinedBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

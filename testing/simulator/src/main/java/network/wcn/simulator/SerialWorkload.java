@@ -65,17 +65,18 @@ final class SerialWorkload {
     records.forEach(record -> write(record, newValue(), Optional.empty()));
   }
 
-  /** Makes a few operations, or deletes most records. It stops at the second failure. */
+  /** Uses a few records or most of them, or deletes most. It stops at the second failure. */
   void work() {
     long failedBefore = failed;
     boolean deletesMost = random.nextInt(8) == 0;
+    int usedPercent = random.nextBoolean() ? 20 : 70;
     for (RecordModel record : records) {
       if (failed - failedBefore >= 2) {
         return;
       }
       if (deletesMost && random.nextInt(4) > 0) {
         write(record, RecordModel.ABSENT, Optional.empty());
-      } else if (random.nextInt(4) == 0) {
+      } else if (random.nextInt(100) < usedPercent) {
         use(record);
       }
     }

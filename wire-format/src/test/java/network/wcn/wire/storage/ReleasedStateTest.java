@@ -53,12 +53,12 @@ class ReleasedStateTest {
   @Test
   void theGcFileKeepsAPeerThatWasGivenUpAndALegacyPeer() {
     var givenUp =
-        new RepairHistory.Peer(1_798_000_000_000_000L, NOW - 15 * 43_200 - 600, 15, false);
+        new RepairHistory.Peer(1_798_000_000_000_000L, 0, NOW - 15 * 43_200 - 600, 15, false);
     var peers =
         Map.of(
-            0, new RepairHistory.Peer(GENERATION, NOW - 600, 0, false),
+            0, new RepairHistory.Peer(GENERATION, 0, NOW - 600, 0, false),
             2, givenUp,
-            200, new RepairHistory.Peer(0, 0, 0, true));
+            200, new RepairHistory.Peer(0, 0, 0, 0, true));
     var history = new RepairHistory(4, false, new TreeMap<>(peers), NOW - 600, GENERATION, 70_000);
     var state =
         new GcState(new GcClock(NOW, -7_200, 300), NOW - 60, NOW - 600, Optional.of(history));

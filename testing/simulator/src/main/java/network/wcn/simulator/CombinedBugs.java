@@ -1,0 +1,58 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} that only show where faults of several kinds meet. */
+final class CombinedBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug(
+              "aReplicaVouchesForWritesThatItCouldNotStore",
+              0,
+              "RepairDriver",
+              "result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds()",
+              "result.startSeconds()"),
+          bug(
+              "aRebuildOnAFullDiskEndsBeforeItFreesSpace",
+              0,
+              "SimulatedMigrations",
+              "isStored &= node.database().load(records);",
+              "if (!node.database().load(records)) { driver.copyPostponed(effect); return; }"),
+          bug(
+              "aFullDiskRefusesTheDeletesThatItHasMissed",
+              0,
+              "DiskAdmission",
+              "holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS",
+              "Level.DELETES_AND_TTLS"),
+          bug(
+              "aSecondClockCorrectionSuppressesWrites",
+              0,
+              "Overwrite",
+              "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
+              "true"),
+          bug(
+              "aTransferRecordFromTheFutureStopsRebuilds",
+              0,
+              "TransferState",
+              "known.savedAt() - now > LEASE",
+              "false"),
+          bug(
+              "aJoinerIsCaughtUpWithoutARepair",
+              0,
+              "RepairHistory",
+              "isStillValid ? caughtUpGeneration : 0",
+              "caughtUpGeneration"),
+          bug(
+              "aQuotaRefusesToRenewALock",
+              0,
+              "GrowthCheck",
+              "sizeOf(write.value()) <= sizeOf(stored.get().value())",
+              "false"));
+
+  private CombinedBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, CombinedSimulation.SETTINGS, World.Kind.COMBINED);
+  }
+}
