@@ -80,7 +80,8 @@ final class Reserve {
   /** Counts a batch as written. */
   void count(List<Merge> merges) {
     long bytes = 0;
-    boolean deletes = false;
+    // At this level, whatever is admitted frees space only after a compaction, as a delete does.
+    boolean deletes = budget.level(0) == DiskBudget.Level.DELETES_OF_STORED_VALUES;
     for (Merge merge : merges) {
       bytes += ROW_OVERHEAD_BYTES + merge.key().sizeBytes() + merge.incoming().payload().size();
       deletes |= DiskAdmission.isDelete(merge.key(), merge.incoming());

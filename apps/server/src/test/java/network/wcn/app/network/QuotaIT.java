@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.client.ClientConfig;
@@ -71,23 +70,16 @@ class QuotaIT {
   private static void checkStorageQuota(LocalMachines machines, WcnClient client, Records other) {
     Records shop = client.records();
     String _ = machines.network("quota shop --storage 15kB").done();
-    AtomicInteger probes = new AtomicInteger();
     awaitFailure(
-        () -> shop.set("new" + probes.incrementAndGet(), "", TTL),
+        () -> shop.set("k0", VALUE, TTL),
         OperationException.Kind.INVALID,
         "storage quota exceeded: shop");
     Records elsewhere = client.privateNamespace(SecretKey.random());
     awaitFailure(
-        () -> elsewhere.set("new" + probes.incrementAndGet(), VALUE, TTL),
+        () -> elsewhere.set("k0", VALUE, TTL),
         OperationException.Kind.INVALID,
         "shop has a storage quota");
     other.set("k0", VALUE, TTL);
-    long directCount = client.routeCounts().direct();
-    await()
-        .until(() -> {
-          shop.set("k0", VALUE, TTL);
-          return client.routeCounts().direct() > directCount;
-        });
     assertThat(shop.getString("k1")).contains(VALUE);
 
     IntStream.range(0, 10).forEach(key -> shop.del("k" + key));

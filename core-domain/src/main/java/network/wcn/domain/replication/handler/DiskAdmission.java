@@ -26,6 +26,8 @@ import network.wcn.domain.verified.SignedRecord;
  *  effect of the merge                                  strictest level that accepts it
  *  adds a value that the database does not hold         ALL_WRITES
  *  adds a tombstone, a TTL, a promise or a decision     DELETES_AND_TTLS
+ *  replaces a stored value by a smaller one             DELETES_AND_TTLS
+ *  replaces it by one of at most half the size          DELETES_OF_STORED_VALUES
  *  deletes a stored value, or is a Paxos step on one    DELETES_OF_STORED_VALUES
  *  none                                                 NO_WRITES, because nothing is written
  * </pre>
@@ -110,7 +112,14 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   /** An empty value needs no more room than a TTL. The gateway stores the TTL of a hash in one. */
   private static Level levelForValue(
       Bytes value, Optional<StoredRecord> record, Optional<StoredRecord> logged) {
-    return value.isEmpty() || hasPayload(record, value) || hasPayload(logged, value)
+    int storedBytes = record.map(own -> own.payload().size()).orElse(0);
+    if (storedBytes > 0 && value.size() <= storedBytes / 2) {
+      return Level.DELETES_OF_STORED_VALUES;
+    }
+    return value.isEmpty()
+            || value.size() < storedBytes
+            || hasPayload(record, value)
+            || hasPayload(logged, value)
         ? Level.DELETES_AND_TTLS
         : Level.ALL_WRITES;
   }

@@ -61,6 +61,15 @@ class DiskAdmissionTest {
   }
 
   @Test
+  void aSmallerValueFreesSpaceLikeADelete() {
+    stored.put(KEY, value("12345678", 1));
+
+    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, KEY, value("1234", 2));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, value("12345", 2));
+    assertStoredDownTo(Level.ALL_WRITES, KEY, value("87654321", 2));
+  }
+
+  @Test
   void aDiskWithRoomIsNotRead() {
     DiskAdmission admission =
         new DiskAdmission(
