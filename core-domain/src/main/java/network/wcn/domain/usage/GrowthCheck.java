@@ -18,7 +18,8 @@ import network.wcn.domain.verified.SignedRecord;
  * Judges a write beyond a storage quota by its effect on the record, which it reads first.
  *
  * <pre>
- *  the value is no larger than the live one     run
+ *  the value is smaller than the live one       run
+ *  it updates the live one, at the same size    run
  *  the condition of a compare-and-set fails     report the conflict
  *  it is the TTL note of a live map or field    run
  *  anything else                                refuse
@@ -41,7 +42,7 @@ record GrowthCheck(Operation operation, Operation.Set write, Refusal refusal) {
   }
 
   private Verdict judge(Optional<LiveRecord> stored) {
-    if (stored.isPresent() && sizeOf(write.value()) <= sizeOf(stored.get().value())) {
+    if (stored.filter(this::fitsInPlaceOf).isPresent()) {
       return new Verdict.Run(operation);
     }
     if (operation instanceof Operation.CompareAndSet request && !mayHold(request, stored)) {
@@ -53,6 +54,17 @@ record GrowthCheck(Operation operation, Operation.Set write, Refusal refusal) {
             new Verdict.ReadFirst(
                 read, owner -> ListedKey.lives(owner) ? new Verdict.Run(operation) : refuse))
         .orElse(refuse);
+  }
+
+  /**
+   * A compare-and-set updates the record that was read, and so does a signed TTL change. A plain
+   * write stores a value whatever is there, so it has to free something.
+   */
+  private boolean fitsInPlaceOf(LiveRecord stored) {
+    boolean isUpdate =
+        operation instanceof Operation.CompareAndSet || write.namespace().isVerified();
+    int freedBytes = sizeOf(stored.value()) - sizeOf(write.value());
+    return freedBytes > 0 || (freedBytes == 0 && isUpdate);
   }
 
   private int sizeOf(Bytes value) {

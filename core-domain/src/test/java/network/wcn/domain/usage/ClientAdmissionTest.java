@@ -125,12 +125,12 @@ class ClientAdmissionTest {
   }
 
   @Test
-  void aValueMayBeReplacedByOneThatIsNoLarger() {
+  void aValueMayShrinkOrBeUpdatedAtTheSameSize() {
     store(set(RECORD, 10));
     Condition unchanged = new Condition(VERSION, Optional.empty());
 
     assertRuns(set(RECORD, 9));
-    assertRuns(set(RECORD, 10));
+    assertRefused(set(RECORD, 10));
     assertRuns(new Operation.Conditional(set(RECORD, 10), unchanged, 1));
     assertRefused(set(RECORD, 11));
     assertRefused(new Operation.Conditional(set(RECORD, 11), unchanged, 1));

@@ -26,7 +26,7 @@ final class CombinedBugs {
               "Level.DELETES_AND_TTLS"),
           bug(
               "aSecondClockCorrectionSuppressesWrites",
-              0,
+              210,
               "Overwrite",
               "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
               "true"),
@@ -46,7 +46,7 @@ final class CombinedBugs {
               "aQuotaRefusesToRenewALock",
               0,
               "GrowthCheck",
-              "sizeOf(write.value()) <= sizeOf(stored.get().value())",
+              "freedBytes == 0 && isUpdate",
               "false"));
 
   private CombinedBugs() {}

@@ -87,9 +87,9 @@ class SimulatedQuotaTest {
     var _ = run(set("old"));
     world.quota.setExceeded(true);
 
-    var _ = run(set("new"));
+    var _ = run(set("no"));
     assertOverQuota(serve(set("larger")));
-    assertEquals(Optional.of("new"), value());
+    assertEquals(Optional.of("no"), value());
 
     world.quota.setExceeded(false);
     var _ = run(set("larger"));
@@ -101,7 +101,7 @@ class SimulatedQuotaTest {
     var _ = run(set("old"));
     world.quota.setExceeded(true);
 
-    assertInstanceOf(StorageResponse.Succeeded.class, serveDirectly(set("new")));
+    assertInstanceOf(StorageResponse.Succeeded.class, serveDirectly(set("no")));
     assertOverQuota(serveDirectly(set("larger")));
   }
 

@@ -11,7 +11,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
@@ -62,15 +61,14 @@ class RedisQuotaIT {
       assertReply("+OK", "SET lock mine EX 600", "SET count 8", "SET large " + "x".repeat(2_000));
       assertReply(":2", "HSET hash a 1 b 2");
       String _ = wcn("network quota client --storage 1kB --dir %s", folder).done();
-      AtomicInteger probes = new AtomicInteger();
-      await()
-          .until(() -> call("SET probe%d x".formatted(probes.incrementAndGet())).contains("quota"));
+
+      await().until(() -> call("SET probe x").contains("quota"));
 
       assertReply(":1", "EXPIRE lock 700", "EXPIRE lock 800 GT", RENEW_LOCK, "PERSIST lock");
       assertReply("$-1", "SET lock someone-else NX");
-      assertReply("+OK", "SET lock ours XX", "MSET lock me count 8");
+      assertReply("+OK", "SET lock ours XX", "SET lock me");
       assertReply(":9", "INCR count");
-      assertReply(":0", "HSET hash a 3 b 4", "HSETNX hash a larger");
+      assertReply(":0", "HSET hash a \"\"", "HSETNX hash a larger");
       assertReply(":1", "EXPIRE hash 700", "EXPIRE hash 800 GT");
       assertReply("*1", "HEXPIRE hash 600 FIELDS 1 a");
       assertReply(":1", "PERSIST hash");
@@ -78,6 +76,7 @@ class RedisQuotaIT {
           "storage quota exceeded",
           "SET new \"\"",
           "SET new x NX",
+          "SET count 1",
           "APPEND lock x",
           "INCR count",
           "HSET hash c 1");
