@@ -1,11 +1,11 @@
 package network.wcn.simulator;
 
-import network.wcn.domain.identity.Namespace;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.PayloadKind;
@@ -26,8 +26,8 @@ public final class CombinedSimulation {
   public static final SimulationSettings SETTINGS =
       new SimulationSettings(6, 1, 4, 2, 0, 1, 1, 1, 21 * 24, 10, 80, 25, 0);
 
-  private static final List<Integer> OPERATOR_COUNTS = List.of(3, 4, 3, 6, 3, 4, 5);
-  private static final int STEPS = 16;
+  private static final List<Integer> OPERATOR_COUNTS = List.of(3, 4, 3, 6, 3, 4, 3, 5, 3);
+  private static final int MAX_STEPS = 16;
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
 
   /** A repair that has failed is repeated within an hour, and may have to follow a rebuild. */
@@ -71,7 +71,7 @@ public final class CombinedSimulation {
     new SimulatedAntiEntropy(world).begin();
     rest(Recovery.SETTLING_NANOS);
     workload.writeAll();
-    for (int step = 0; step < STEPS; step++) {
+    for (int left = random.nextInt(MAX_STEPS / 3, MAX_STEPS + 1); left > 0; left--) {
       faults.step();
       if (random.nextInt(4) > 0) {
         workload.work();
@@ -88,7 +88,7 @@ public final class CombinedSimulation {
    * expensive to simulate, so they pass only while a replica misses writes, and at most twice.
    */
   private long drawRestNanos() {
-    if (faults.isAnyReplicaMissingWrites() && longRests < 2 && random.nextInt(6) == 0) {
+    if (faults.isAnyReplicaMissingWrites() && longRests < 2 && random.nextInt(4) == 0) {
       longRests++;
       int maxHours = random.nextInt(4) == 0 ? world.settings.maxPauseHours() : 10 * 24;
       return random.nextLong(8 * 24, maxHours) * HOUR_NANOS;
@@ -185,7 +185,8 @@ public final class CombinedSimulation {
     // The log of a compare-and-set repeats its value, and under a wrong clock it expires late.
     liveBytes +=
         world.operators.stream()
-            .flatMap(each -> each.database.export(key -> key.namespace().equals(Namespace.OF_BALLOTS)).stream())
+            .flatMap(each ->
+                each.database.export(key -> key.namespace().equals(Namespace.OF_BALLOTS)).stream())
             .distinct()
             .mapToLong(log -> SimulatedStore.sizeOf(log.key(), log.record().payload().size()))
             .sum();

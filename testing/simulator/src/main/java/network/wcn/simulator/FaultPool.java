@@ -1,11 +1,12 @@
 package network.wcn.simulator;
 
-import java.util.Collections;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -18,14 +19,15 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.ops.DiskBudget;
 
 /**
- * Starts and ends the faults of a {@link CombinedSimulation}. Each run draws three to five
- * kinds, and its faults overlap freely. The only limit is that one replica at a time loses data.
+ * Starts and ends the faults of a {@link CombinedSimulation}. Each run draws three to five kinds,
+ * and its faults overlap freely. The only limit is that one replica at a time loses data.
  */
 final class FaultPool {
   /** As much as a client's clock may be ahead of a database's. */
   private static final long SMALL_ERROR_SECONDS = 150;
 
-  private static final List<Long> CLOCK_ERROR_SECONDS = List.of(SMALL_ERROR_SECONDS, 7_200L, 3 * 86_400L, 365 * 86_400L);
+  private static final List<Long> CLOCK_ERROR_SECONDS =
+      List.of(SMALL_ERROR_SECONDS, 7_200L, 3 * 86_400L, 365 * 86_400L);
 
   /** What can go wrong. */
   private enum Kind {
@@ -108,6 +110,10 @@ final class FaultPool {
     return !away.isEmpty() || !full.isEmpty();
   }
 
+  boolean isAnyDiskFull() {
+    return !full.isEmpty();
+  }
+
   boolean isRebuilding() {
     return world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL));
   }
@@ -145,7 +151,7 @@ final class FaultPool {
       case ABSENCE -> toggleAbsence();
       case FULL_DISK -> toggleFullDisks();
       case QUOTA -> setOverQuota(!isOverQuota);
-      case LOST_DISK, RESTORE, CORRUPTION -> loseData(kind, anySlot());
+      case LOST_DISK, RESTORE, CORRUPTION -> loseData(kind, nextVictim());
       case REPLACEMENT, GROWTH -> migrate(kind);
       case CLOCK_STEP -> stepClocks();
     }
@@ -167,11 +173,13 @@ final class FaultPool {
   }
 
   private void toggleAbsence() {
-    if (random.nextInt(3) < away.size()) {
-      bringBack(List.copyOf(away).get(random.nextInt(away.size())));
+    if (!away.isEmpty() && random.nextInt(5) > 0) {
+      if (random.nextInt(3) < away.size()) {
+        bringBack(List.copyOf(away).get(random.nextInt(away.size())));
+      }
       return;
     }
-    int slot = anySlot();
+    int slot = nextVictim();
     if (!away.add(slot)) {
       return;
     }
@@ -201,17 +209,26 @@ final class FaultPool {
   }
 
   private void toggleFullDisks() {
-    if (!full.isEmpty() && random.nextBoolean()) {
-      List<Integer> freed = full.stream().filter(_ -> random.nextInt(3) > 0).toList();
+    if (!full.isEmpty() && random.nextInt(4) > 0) {
+      List<Integer> freed = full.stream().filter(_ -> random.nextInt(3) == 0).toList();
       freed.forEach(this::makeRoom);
       return;
     }
     DiskBudget.Level level =
-        random.nextBoolean() ? DiskBudget.Level.DELETES_AND_TTLS
+        random.nextBoolean()
+            ? DiskBudget.Level.DELETES_AND_TTLS
             : DiskBudget.Level.values()[random.nextInt(2, 4)];
-    for (int slot : random.nextInt(4) == 0 ? slots() : List.of(anySlot())) {
-      world.trace(() -> "the disk of operator " + slot + " fills: " + level);
-      full.add(slot);
+    for (int slot : random.nextInt(4) == 0 ? slots() : List.of(nextVictim())) {
+      fill(slot, level);
+    }
+  }
+
+  private void fill(int slot, DiskBudget.Level level) {
+    world.trace(() -> "the disk of operator " + slot + " fills: " + level);
+    full.add(slot);
+    if (random.nextInt(3) == 0) {
+      database(slot).disk.keepAt(level);
+    } else {
       database(slot).disk.fillTo(level);
     }
   }
@@ -242,7 +259,10 @@ final class FaultPool {
       database.lose(false);
     } else {
       if (kind == Kind.RESTORE) {
-        database.restore(backups.get(slot));
+        database.restore(Objects.requireNonNull(backups.get(slot)));
+        if (kinds.contains(Kind.FULL_DISK) && random.nextBoolean()) {
+          fill(slot, DiskBudget.Level.DELETES_OF_STORED_VALUES);
+        }
       } else {
         database.lose(true);
         makeRoom(slot);
@@ -259,7 +279,9 @@ final class FaultPool {
 
   /** Changes of the view are dated by the voters' clocks, so none is made while these are wrong. */
   private void migrate(Kind kind) {
-    if (areClocksWrong()) { return; }
+    if (areClocksWrong()) {
+      return;
+    }
     if (isMigrating()) {
       if (random.nextInt(4) == 0) {
         world.trace(() -> "the migration is aborted");
@@ -313,6 +335,11 @@ final class FaultPool {
     world.pass(Recovery.SETTLING_NANOS); // No request is in flight across the step.
     world.trace(() -> "all clocks are " + seconds + " s ahead");
     world.clocks.leap((seconds - clockErrorSeconds) * World.SECOND);
+    if (seconds < clockErrorSeconds) {
+      // Replicas discard what they have noted about each other under the wrong time.
+      mayUndoDeletes |= isCopying();
+      unsettled.addAll(world.chain.keyspacesInUse().getFirst().members());
+    }
     clockErrorSeconds = seconds;
     world.nodes().forEach(SimulatedNode::sampleClocks);
   }
@@ -324,6 +351,15 @@ final class FaultPool {
     setOverQuota(false);
     world.network.heal();
     List.copyOf(away).forEach(this::bringBack);
+  }
+
+  /** Mostly an operator without a fault, because faults of different replicas matter most. */
+  private int nextVictim() {
+    List<Integer> healthy =
+        slots().stream().filter(slot -> !away.contains(slot) && !full.contains(slot)).toList();
+    return healthy.isEmpty() || random.nextInt(4) == 0
+        ? anySlot()
+        : healthy.get(random.nextInt(healthy.size()));
   }
 
   private int anySlot() {

@@ -68,7 +68,7 @@ final class SerialWorkload {
   /** Uses a few records or most of them, or deletes most. It stops at the second failure. */
   void work() {
     long failedBefore = failed;
-    boolean deletesMost = random.nextInt(8) == 0;
+    boolean deletesMost = random.nextInt(faults.isAnyDiskFull() ? 4 : 8) == 0;
     int usedPercent = random.nextBoolean() ? 20 : 70;
     for (RecordModel record : records) {
       if (failed - failedBefore >= 2) {

@@ -222,7 +222,7 @@ final class SimulatedDatabase {
   /** Lets other files fill the disk completely, or removes them. */
   void fill(boolean full) {
     if (full) {
-      disk.fillCompletely();
+      disk.keepAt(DiskBudget.Level.NO_WRITES);
     } else {
       disk.removeOtherFiles();
     }

@@ -1,5 +1,6 @@
 package network.wcn.simulator;
 
+import java.util.Optional;
 import java.util.function.LongSupplier;
 import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.ops.DiskBudget.Level;
@@ -18,13 +19,17 @@ final class SimulatedDisk {
   private final LongSupplier recordBytes;
   private long otherFileBytes;
 
+  /** Present while other files take whatever space is freed. */
+  private Optional<Level> pinned = Optional.empty();
+
   SimulatedDisk(LongSupplier recordBytes) {
     this.recordBytes = recordBytes;
   }
 
   /** Returns which writes the real {@link DiskBudget} accepts with this much free space. */
   Level level() {
-    return levelWith(CAPACITY_BYTES - recordBytes.getAsLong() - otherFileBytes);
+    return pinned.orElseGet(
+        () -> levelWith(CAPACITY_BYTES - recordBytes.getAsLong() - otherFileBytes));
   }
 
   private static Level levelWith(long freeBytes) {
@@ -33,7 +38,8 @@ final class SimulatedDisk {
 
   /** Returns whether the disk would accept all writes if its records had this size. */
   boolean couldHold(long sizeBytes) {
-    return levelWith(CAPACITY_BYTES - sizeBytes - otherFileBytes) == Level.ALL_WRITES;
+    return pinned.isEmpty()
+        && levelWith(CAPACITY_BYTES - sizeBytes - otherFileBytes) == Level.ALL_WRITES;
   }
 
   /**
@@ -49,12 +55,13 @@ final class SimulatedDisk {
     otherFileBytes = CAPACITY_BYTES - recordBytes.getAsLong() - freeBytes;
   }
 
-  /** Lets other files take the whole disk, so that freeing records does not help. */
-  void fillCompletely() {
-    otherFileBytes = CAPACITY_BYTES;
+  /** Keeps the disk at {@code level}, so that freeing records does not help. */
+  void keepAt(Level level) {
+    pinned = Optional.of(level);
   }
 
   void removeOtherFiles() {
     otherFileBytes = 0;
+    pinned = Optional.empty();
   }
 }
