@@ -49,7 +49,8 @@ bool wasLost, isDeleted;
 #elif defined(WEAK_REPLICAS_VOUCH_WITHOUT_A_FETCH)
 #define VOUCHES(replica) HAS(purged & ~values & ~lost, replica)
 #else
-#define VOUCHES(replica) (HAS(purged & ~values & ~lost, replica) && IS_MAJORITY(ONLY(replica) | fetched[replica]))
+#define VOUCHES(replica) \
+  (HAS(purged & ~values & ~lost, replica) && givenUp[replica] != 0 && IS_MAJORITY(ONLY(replica) | fetched[replica]))
 #endif
 
 inline storeTombstone() { tombstones = tombstones | ONLY(self); values = values & ~tombstones }

@@ -117,7 +117,10 @@ public final class DatabaseGc {
       return status();
     }
     if (node.id() == leader && node.generation() == generation && node.history().isPresent()) {
-      state = state.withHistory(node.history());
+      // The node dates its results by the wall clock, which may be ahead.
+      long trustedSeconds = state.clock().unixSeconds() + Retention.LEEWAY_SECONDS;
+      state =
+          state.withHistory(node.history().map(told -> told.fetchedNoLaterThan(trustedSeconds)));
       progress = node.progress();
     }
     leader = node.id();

@@ -139,6 +139,17 @@ public record RepairHistory(
         .orElse(0L);
   }
 
+  boolean hasGivenUpAnyOf(ReplicaSet replicas) {
+    return replicas.slots().stream().anyMatch(slot -> peer(slot).isGivenUp());
+  }
+
+  /** Returns this history without the claim to have fetched anything after the given time. */
+  RepairHistory fetchedNoLaterThan(long unixSeconds) {
+    return mapPeers(
+        (_, peer) -> peer.withFetchedSeconds(Math.min(peer.fetchedSeconds, unixSeconds)),
+        roundSeconds);
+  }
+
   /** The contract raises its version when a migration starts. */
   static long primaryVersion(long keyspaceVersion, boolean isMigrating) {
     return isMigrating ? keyspaceVersion - 1 : keyspaceVersion;

@@ -37,8 +37,9 @@ public sealed interface RepairReply {
     /**
      * Returns the Unix time up to which the database vouches for deletes in a shard: if it lacks a
      * value that was {@linkplain network.wcn.domain.record.OldValues old} then, that value was
-     * deleted or never acknowledged. It has to have fetched everything by that time. For later
-     * times than GC has reached, it shows its tombstones instead.
+     * deleted or never acknowledged. It has to have fetched everything by that time. It vouches no
+     * further than it must: not unless it has given up a replica, and not beyond the time that GC
+     * has reached, from which on it shows its tombstones.
      */
     public long vouchedSeconds(ClusterView view, ShardId shard) {
       long primaryVersion =
@@ -48,7 +49,9 @@ public sealed interface RepairReply {
     }
 
     long vouchedSeconds(long primaryVersion, ReplicaSet replicas) {
-      return Math.min(forgottenBySeconds, history.completeSeconds(primaryVersion, replicas));
+      return history.hasGivenUpAnyOf(replicas)
+          ? Math.min(forgottenBySeconds, history.completeSeconds(primaryVersion, replicas))
+          : 0;
     }
 
     /** Returns the slots of the peers from which it has not fetched in this generation. */

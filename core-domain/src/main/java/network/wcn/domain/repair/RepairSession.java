@@ -235,6 +235,8 @@ public final class RepairSession {
         isPeerConfirmed = false;
       } else if (found.isPresent()) {
         dispute.ofPeer().ifPresent(value -> missed.add(new RepairReply.Row(dispute.key(), value)));
+      } else if (dispute.ofPeer().isPresent()) {
+        isPeerConfirmed = false; // The next session shows whether it has removed the value.
       }
     }
     if (responses.stream().allMatch(StorageResponse.Refused.class::isInstance)) {

@@ -30,9 +30,9 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * without sources, whose majority is empty, only removes old values.
  *
  * <p>Doubt remains if some replicas cannot be read, as in every rebuild. With three replicas, A has
- * an old value and C lacks it: did C miss the write, or did A miss its deletion? C knows if it has
- * fetched everything since the value became old, and it purges tombstones without A only then. So a
- * value needs a full majority of holders if a replica that {@linkplain
+ * an old value and C lacks it: did C miss the write, or did A miss its deletion? C purges
+ * tombstones without A only after giving A up, and only if it has fetched everything since the
+ * value became old. So a value needs a full majority of holders if a replica that {@linkplain
  * network.wcn.domain.repair.RepairReply.Status#vouchedSeconds vouches} for its time lacks it.
  *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the

@@ -153,7 +153,7 @@ public final class TransferSchedule {
 
     /** Returns what it means that an operator refuses to send shards. */
     public static Miss of(Refusal refusal) {
-      if (refusal.equals(Refusal.refilling())) {
+      if (refusal.kind() == Refusal.Kind.REFILLING) {
         return LACKS_THEM;
       }
       return refusal.code() == Refusal.Code.KEYSPACE_VERSION_MISMATCH ? REFUSED : FAILED;

@@ -97,7 +97,10 @@ final class TransferSource {
 
   /** Returns whether it cannot be asked now, but may soon add its vote on old values. */
   boolean isWorthWaitingFor(long nowNanos) {
-    return !isEmpty() && !mayBeAsked(nowNanos) && !isGivenUp() && !hasLostItsData();
+    return state != State.PRESUMED_EMPTY
+        && !mayBeAsked(nowNanos)
+        && !isGivenUp()
+        && !hasLostItsData();
   }
 
   boolean hasFailed() {

@@ -165,7 +165,9 @@ final class ThreeReplicas {
       if (running().count() - holders.size() < 2) {
         return StorageResponse.of(Refusal.network("undecided"));
       }
-      holders.forEach(holder -> holder.records.remove(key));
+      holders.stream()
+          .filter(holder -> holder.health != DatabaseGc.Health.FAILING)
+          .forEach(holder -> holder.records.remove(key));
       return StorageResponse.of(new Answer.Found(Optional.empty()));
     }
 

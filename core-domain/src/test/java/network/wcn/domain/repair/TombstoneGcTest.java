@@ -160,7 +160,7 @@ class TombstoneGcTest {
 
     assertThat(c.records).isEmpty();
     assertThat(c.gc.status().forgottenBySeconds()).isGreaterThan(network.now - ThreeReplicas.DAY);
-    assertThat(c.vouchesFor(missed)).as("the vote has succeeded, but it stored nothing").isFalse();
+    assertThat(c.gc.status().pendingPeers()).as("a vote stores nothing").containsExactly(0, 1);
 
     c.health = DatabaseGc.Health.OK;
     network.settle();
@@ -192,8 +192,26 @@ class TombstoneGcTest {
   }
 
   @Test
+  void aReplicaThatHasGivenNobodyUpVouchesForNothing() {
+    network.passDays(8);
+
+    assertThat(a.vouchesFor(value)).isFalse();
+  }
+
+  @Test
+  void whatWasFetchedUnderAClockThatWasAheadIsDatedByTheGcClock() {
+    long trueTime = network.now;
+
+    network.now += 365 * ThreeReplicas.DAY;
+    network.settle();
+
+    assertThat(third().fetchedSeconds()).isBetween(trueTime, trueTime + 600);
+  }
+
+  @Test
   void aReplicaThatHasLostDataVouchesForNothing() {
-    network.passDays(2);
+    c.isUp = false;
+    network.passDays(8);
     assertThat(a.vouchesFor(value)).isTrue();
 
     a.health = DatabaseGc.Health.INCOMPLETE;

@@ -71,6 +71,15 @@ class TransferTaskTest {
   }
 
   @Test
+  void anEmptySourceThatHasJustFailedIsAwaitedForItsVote() {
+    sources.get(3).found(TransferSource.State.EMPTY);
+    sources.get(3).copyMissed("no", Miss.FAILED, 0);
+
+    assertEquals(List.of(), task(REFILL).sourcesToAsk(0));
+    assertEquals(List.of(3, 1, 2, 4), task(REFILL).sourcesToAsk(LATER));
+  }
+
+  @Test
   void lostDatabasesAndRefusalsOfEmptyOnesBlockNothing() {
     keepsMissing(1, Miss.LACKS_THEM);
     keepsMissing(2, Miss.LACKS_THEM);

@@ -73,10 +73,11 @@ public final class CombinedSimulation {
     workload.writeAll();
     for (int left = random.nextInt(MAX_STEPS / 3, MAX_STEPS + 1); left > 0; left--) {
       faults.step();
+      allowForStaleValues();
       if (random.nextInt(4) > 0) {
         workload.work();
       }
-      rest(drawRestNanos());
+      rest(Math.min(drawRestNanos(), faults.maxRestNanos()));
       checkStatus();
     }
     recover();
@@ -101,9 +102,7 @@ public final class CombinedSimulation {
   }
 
   private void rest(long nanos) {
-    if (faults.mayUndoDeletes()) {
-      allowStaleValuesToReturn();
-    }
+    allowForStaleValues();
     for (SimulatedOperator operator : world.operators) {
       world.after(random.nextLong(nanos + 1), operator.database::compact);
       world.after(nanos, operator.database::compact);
@@ -113,7 +112,10 @@ public final class CombinedSimulation {
     world.trace(() -> "rested " + nanos / World.SECOND + " s");
   }
 
-  private void allowStaleValuesToReturn() {
+  private void allowForStaleValues() {
+    if (!faults.mayUndoDeletes()) {
+      return;
+    }
     for (RecordModel record : workload.records()) {
       world.operators.stream()
           .flatMap(operator -> stateIn(operator.database, record.key).stream())

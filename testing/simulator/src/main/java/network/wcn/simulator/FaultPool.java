@@ -50,7 +50,7 @@ final class FaultPool {
   private final Set<Integer> full = new TreeSet<>();
   private final Set<Integer> ofOldRelease = new TreeSet<>();
 
-  /** Operators that have copied shards or may be about to, and have not caught up since. */
+  /** Operators that have not caught up since the last rebuild, migration or clock correction. */
   private final Set<Integer> unsettled = new TreeSet<>();
 
   /** When each operator last came back, or got space again. */
@@ -135,6 +135,11 @@ final class FaultPool {
     return away.contains(slot) || full.contains(slot)
         ? Long.MAX_VALUE
         : returnedNanos.getOrDefault(slot, 0L);
+  }
+
+  /** Clocks that are far off get corrected within the 13 hours that the manual allows. */
+  long maxRestNanos() {
+    return clockErrorSeconds > SMALL_ERROR_SECONDS ? 2_400 * World.SECOND : Long.MAX_VALUE;
   }
 
   /** Starts or ends one fault. */
@@ -252,7 +257,7 @@ final class FaultPool {
       return;
     }
     world.trace(() -> kind + " at operator " + slot);
-    beginCopy(List.of(slot));
+    beginCopy(world.chain.keyspacesInUse().getFirst().members());
     SimulatedDatabase database = database(slot);
     if (kind == Kind.CORRUPTION) {
       database.forget(_ -> random.nextInt(3) == 0);
@@ -272,9 +277,9 @@ final class FaultPool {
     world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
   }
 
-  private void beginCopy(List<Integer> receivers) {
+  private void beginCopy(List<Integer> members) {
     mayUndoDeletes |= hasOlderServers() || !unsettled.isEmpty();
-    unsettled.addAll(receivers);
+    unsettled.addAll(members);
   }
 
   /** Changes of the view are dated by the voters' clocks, so none is made while these are wrong. */

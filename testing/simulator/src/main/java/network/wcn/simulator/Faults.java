@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.ops.DiskBudget;
 
 /**
  * Injects faults: processes crash, disks slow down, operators are cut off, regions are lost, data
@@ -72,10 +73,7 @@ final class Faults {
         world.after(lastsNanos, () -> operator.database.slowDown(false));
       }
       case 5 -> operator.database.compact();
-      case 6 -> {
-        operator.database.fill(true);
-        world.after(lastsNanos, () -> operator.database.fill(false));
-      }
+      case 6 -> fillDisks(operator, lastsNanos);
       case 7 -> {
         world.network.cutOff(victim);
         world.after(lastsNanos, () -> world.network.reconnect(victim));
@@ -85,6 +83,18 @@ final class Faults {
         long most = (long) Math.pow(10, random.nextInt(1, 8));
         setClocks(victim, random.nextLong(-most, most) * World.SECOND);
         world.after(lastsNanos, operator.database::compact);
+      }
+    }
+  }
+
+  /** Fills one disk completely, or all the others so far that they refuse only new values. */
+  private void fillDisks(SimulatedOperator one, long lastsNanos) {
+    boolean isOne = world.kind != World.Kind.CONDITIONAL || random.nextBoolean();
+    for (SimulatedOperator operator : world.operators) {
+      if (operator.equals(one) == isOne) {
+        operator.database.disk.keepAt(
+            isOne ? DiskBudget.Level.NO_WRITES : DiskBudget.Level.DELETES_AND_TTLS);
+        world.after(lastsNanos, operator.database.disk::removeOtherFiles);
       }
     }
   }

@@ -65,6 +65,11 @@ final class RecordModel {
     }
   }
 
+  /** Notes that the present state may come back, because it may outrank the next write. */
+  void mayPrevail() {
+    uncertain.add(current);
+  }
+
   /** Notes a write that may take effect at any time, or never. */
   void failed(State written) {
     uncertain.add(written);

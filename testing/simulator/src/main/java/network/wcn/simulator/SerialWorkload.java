@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.ClientResult;
+import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
@@ -16,6 +18,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.simulator.RecordModel.State;
 
 /**
@@ -170,13 +173,15 @@ final class SerialWorkload {
   }
 
   private ClientResult send(RecordModel record, State next, Operation write) {
-    boolean mayBeIgnored = mayLoseToFutureVersion(record);
+    if (mayLoseToFutureVersion(record)) {
+      record.mayPrevail();
+    }
     ClientResult result = run(write);
     boolean isApplied =
         result instanceof ClientResult.Answered(Answer answer)
             && !(answer instanceof Answer.Decided(var outcome, var _)
                 && outcome != Answer.Decided.Outcome.APPLIED);
-    if (isApplied && !mayBeIgnored) {
+    if (isApplied) {
       record.acknowledged(next, now(), world.nowNanos());
     } else {
       record.failed(next);
@@ -187,8 +192,18 @@ final class SerialWorkload {
   /** The limits that docs/internals/consistency.md states for writes after a clock correction. */
   private boolean mayLoseToFutureVersion(RecordModel record) {
     long soon = now() + Retention.LEEWAY_SECONDS + RETRY_SECONDS;
-    return (faults.isRebuilding() && record.wasWrittenBetween(now() + 1, Long.MAX_VALUE))
+    return isFutureVersionOnMinority(record.key)
         || (faults.mayHaveMissedClockStep() && record.wasWrittenBetween(now() + 1, soon));
+  }
+
+  private boolean isFutureVersionOnMinority(RecordKey key) {
+    ReplicaSet replicas = world.chain.keyspacesInUse().getFirst().replicas(ShardId.of(key.key()));
+    long holders =
+        replicas.slots().stream()
+            .flatMap(slot -> world.operator(slot).database.store.readHeader(key).stream())
+            .filter(header -> FutureVersions.isAhead(header.version(), now()))
+            .count();
+    return holders > 0 && holders < replicas.majority();
   }
 
   private static void requireQuotaIsIgnored(ClientResult result) {

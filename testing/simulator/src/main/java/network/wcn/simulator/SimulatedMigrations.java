@@ -269,6 +269,14 @@ final class SimulatedMigrations {
       if (passes.hasNext()) {
         later(100, () -> read(passes.next()));
       } else if (isStored) {
+        world.trace(() ->
+            "operator %d has copied %s from %s%s, vouched %s"
+                .formatted(
+                    node.slot,
+                    attempt.anyShard(),
+                    attempt.sources(),
+                    attempt.isPartial() ? " (partial)" : "",
+                    vouched));
         driver.copied(effect);
       } else {
         driver.copyPostponed(effect);

@@ -14,6 +14,7 @@ import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.instance.DatabaseInstance;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.AdmissionQueue;
@@ -26,11 +27,13 @@ import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.conditional.LocalDecision;
 import network.wcn.domain.replication.listing.KeyPages;
+import network.wcn.domain.usage.ClientAdmission;
 import network.wcn.domain.usage.ClientQuota;
 import network.wcn.domain.usage.NamespaceUsage;
 import network.wcn.domain.usage.OperationMeter;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.domain.usage.UsageReport;
+import network.wcn.domain.usage.Verdict;
 import network.wcn.domain.verified.SignatureCheck;
 import org.junit.jupiter.api.Test;
 
@@ -89,7 +92,9 @@ class ReleasedRefusalsTest {
             new Expiration(1_800_003_600),
             new RecordVersion(1_800_000_000_000_000L));
     var usage = new UsageReport(1, 0, Map.of(LIMITED, NamespaceUsage.stored(3, 1_200)));
-    return new Quotas(List.of(QUOTA)).storageRefusal(CLIENT, write, usage).orElseThrow();
+    var admission = new ClientAdmission(new Quotas(List.of(QUOTA)), usage);
+    var read = (Verdict.ReadFirst) admission.checkQuota(CLIENT, write);
+    return ((Verdict.Refuse) read.next().apply(new Answer.Found(Optional.empty()))).refusal();
   }
 
   /** A client opens its namespace again only if the first has no message. */
