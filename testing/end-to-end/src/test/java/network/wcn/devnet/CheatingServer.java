@@ -14,8 +14,8 @@ import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.NodeAdapters;
@@ -68,7 +68,7 @@ final class CheatingServer {
         () -> QuicLibrary.chosen().open(QuicSettings.of(settings.common().secretKey())),
         metrics,
         clock,
-        new ConfirmedClock(clock),
+        new EngineGcTime(clock),
         Ticker.system());
   }
 

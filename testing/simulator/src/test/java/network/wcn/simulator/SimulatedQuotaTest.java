@@ -129,7 +129,7 @@ class SimulatedQuotaTest {
   @Test
   void aConditionThatHoldsOnlyAfterTheReadChangesNothing() {
     var _ = run(set("old"));
-    Operation.Set next = set("new");
+    Operation.Set next = set("no");
     Condition foreseen = new Condition(next.version(), Optional.empty());
     world.quota.setExceeded(true);
     Operation admitted = admit(new Operation.Conditional(set("larger"), foreseen, 1));
@@ -137,7 +137,7 @@ class SimulatedQuotaTest {
     var _ = run(next);
 
     assertEquals(CONFLICT, await(answer -> node.coordinate(admitted, false, answer)));
-    assertEquals(Optional.of("new"), value());
+    assertEquals(Optional.of("no"), value());
   }
 
   private Operation admit(Operation operation) {

@@ -64,7 +64,7 @@ public final class DatabaseServer {
   private final Provider<RpcTransport> transports;
   private final PrometheusMetrics metrics;
   private final WallClock clock;
-  private final ConfirmedClock retention;
+  private final EngineGcTime retention;
   private final Ticker ticker;
   private volatile Optional<DiskSpace> space = Optional.empty();
 
@@ -75,7 +75,7 @@ public final class DatabaseServer {
       Provider<RpcTransport> transports,
       PrometheusMetrics metrics,
       WallClock clock,
-      ConfirmedClock retention,
+      EngineGcTime retention,
       Ticker ticker) {
     this.settings = settings;
     this.engine = engine;

@@ -40,7 +40,7 @@ final class GcService {
 
   private final Path directory;
   private final RestorableStore store;
-  private final ConfirmedClock engineClock;
+  private final EngineGcTime engineClock;
   private final Readiness readiness;
   private final WallClock clock;
   private final Ticker ticker;
@@ -55,7 +55,7 @@ final class GcService {
   GcService(
       Path directory,
       RestorableStore store,
-      ConfirmedClock engineClock,
+      EngineGcTime engineClock,
       Readiness readiness,
       WallClock clock,
       Ticker ticker) {
@@ -96,7 +96,7 @@ final class GcService {
       saved = state;
       saveAtUptime = uptimeSeconds() + SAVE_INTERVAL_SECONDS;
     }
-    engineClock.limitTo(cutoff);
+    engineClock.setCutoff(cutoff);
   }
 
   @CanIgnoreReturnValue

@@ -52,7 +52,7 @@ final class GroupCommitter implements AutoCloseable {
   private final Function<List<Merge>, List<MergeResult>> writer;
   private final Supplier<DiskBudget.Level> diskLevel;
   private final Bounds bounds;
-  private final ConfirmedClock retention;
+  private final EngineGcTime retention;
   private final Ticker ticker;
   private final Metrics.Summary batchSizes;
   private final Metrics.Counter overruns;
@@ -113,7 +113,7 @@ final class GroupCommitter implements AutoCloseable {
 
   /** Starts the committer of {@code store}; no other code may apply merges to it. */
   GroupCommitter(
-      RecordStore store, Bounds bounds, ConfirmedClock retention, Ticker ticker, Metrics metrics) {
+      RecordStore store, Bounds bounds, EngineGcTime retention, Ticker ticker, Metrics metrics) {
     this(
         store, store::apply, () -> DiskBudget.Level.ALL_WRITES, bounds, retention, ticker, metrics);
   }
@@ -124,7 +124,7 @@ final class GroupCommitter implements AutoCloseable {
       Function<List<Merge>, List<MergeResult>> writer,
       Supplier<DiskBudget.Level> diskLevel,
       Bounds bounds,
-      ConfirmedClock retention,
+      EngineGcTime retention,
       Ticker ticker,
       Metrics metrics) {
     this.store = store;

@@ -5,7 +5,7 @@ import dagger.Provides;
 import jakarta.inject.Singleton;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.time.WallClock;
@@ -22,14 +22,14 @@ final class DatabaseModule {
 
   @Provides
   @Singleton
-  static ConfirmedClock confirmedClock(WallClock clock) {
-    return new ConfirmedClock(clock);
+  static EngineGcTime engineGcTime(WallClock clock) {
+    return new EngineGcTime(clock);
   }
 
   @Provides
   @Singleton
   static StoreEngine engine(
-      DatabaseSettings settings, ConfirmedClock clock, PrometheusMetrics metrics) {
+      DatabaseSettings settings, EngineGcTime clock, PrometheusMetrics metrics) {
     boolean keepsHistory = settings.operations().gc().keepHistory();
     return settings.storage().engine().engine(keepsHistory, clock, metrics);
   }

@@ -82,7 +82,7 @@ class DatabaseServiceTest {
           store::apply,
           () -> level,
           new GroupCommitter.Bounds(16, 1 << 24),
-          new ConfirmedClock(Samples.CLOCK),
+          new EngineGcTime(Samples.CLOCK),
           Ticker.system(),
           metrics);
   private final DatabaseService service = serviceFor(new AllowedPeers(Set.of()), Ticker.system());

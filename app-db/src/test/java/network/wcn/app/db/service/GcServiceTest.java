@@ -59,7 +59,7 @@ class GcServiceTest {
   private Optional<PayloadKind> kindAfterRunning(
       String name, long seconds, Consumer<RestorableStore> prepare) {
     WallClock clock = () -> wallSeconds.get() * 1_000_000;
-    ConfirmedClock engineClock = new ConfirmedClock(clock);
+    EngineGcTime engineClock = new EngineGcTime(clock);
     StoreEngine engine =
         name.equals("lmdb")
             ? new LmdbStoreEngine(LmdbSettings.DEFAULT, engineClock)

@@ -39,7 +39,7 @@ class GroupCommitterTest {
 
   private final FakeRecordStore stored = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
   private final GatedStore store = new GatedStore(stored);
-  private final ConfirmedClock retention = new ConfirmedClock(Samples.CLOCK);
+  private final EngineGcTime retention = new EngineGcTime(Samples.CLOCK);
   private final List<GroupCommitter> started = new ArrayList<>();
 
   private GroupCommitter committer(int merges, long bytes) {
@@ -396,13 +396,13 @@ class GroupCommitterTest {
   void aWriteThatAFullDiskRefusesStillConfirmsTheClock() {
     Merge refused = Samples.write("k", "v");
     retention.confirm(new RecordVersion((Samples.NOW_SECONDS - 7_200) * 1_000_000));
-    long before = retention.unixSeconds();
+    long before = retention.newestWriteSeconds();
 
     try (GroupCommitter committer = onFullDisk()) {
       assertEquals(Refusal.diskFull(), refusalOf(submit(committer, refused)));
     }
 
-    assertTrue(retention.unixSeconds() > before);
+    assertTrue(retention.newestWriteSeconds() > before);
   }
 
   private GroupCommitter onFullDisk() {

@@ -46,7 +46,7 @@ class LargeTransfersTest {
       new GroupCommitter(
           store,
           new GroupCommitter.Bounds(64, 16 << 20),
-          new ConfirmedClock(Samples.CLOCK),
+          new EngineGcTime(Samples.CLOCK),
           Ticker.system(),
           Metrics.none());
   private final BulkTransfers transfers =

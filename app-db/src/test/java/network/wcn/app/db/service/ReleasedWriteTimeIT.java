@@ -13,7 +13,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.harness.Extended;
@@ -29,7 +29,7 @@ class ReleasedWriteTimeIT {
   private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
 
   /** The key was deleted 51 s after this write's version. */
-  private static final Operation WRITE =
+  private static final Operation.Write WRITE =
       new Operation.Set(
           new RecordKey.Single(
               Namespace.parse("0x62f7efe38334e1284a3d146bd80af4bd12617ef7/255"),
@@ -43,7 +43,7 @@ class ReleasedWriteTimeIT {
   private StorageResponse responseAfterStart(CopyableStore store) {
     return new FutureVersionCheck(
             store, directory, () -> MINUTE_BEFORE_LATEST_WRITE * 1_000_000, Metrics.none())
-        .responseTo(StorageRequest.ofClient(WRITE), DONE);
+        .responseTo(new ReplicaRequest.Write(WRITE, /* allowsLongLifetime= */ false), DONE);
   }
 
   @Test

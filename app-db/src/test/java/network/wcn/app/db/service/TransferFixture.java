@@ -22,7 +22,7 @@ abstract class TransferFixture {
           target::apply,
           () -> level,
           new GroupCommitter.Bounds(64, 1 << 20),
-          new ConfirmedClock(Samples.CLOCK),
+          new EngineGcTime(Samples.CLOCK),
           Ticker.system(),
           Metrics.none());
   final BulkTransfers transfers =

@@ -27,8 +27,8 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.transfer.OwnShards;
@@ -338,7 +338,7 @@ public final class LocalNetwork implements AutoCloseable {
                 () -> transport(key),
                 metrics,
                 clock,
-                new ConfirmedClock(clock),
+                new EngineGcTime(clock),
                 ticker)
             ::start);
   }

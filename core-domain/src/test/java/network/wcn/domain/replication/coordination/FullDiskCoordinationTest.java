@@ -102,7 +102,7 @@ class FullDiskCoordinationTest {
     Condition taken = takeLock();
     fill(fullCount, Level.DELETES_AND_TTLS);
 
-    assertEquals(Refusal.diskFull(), replicas.refusalOf(set("new", SOON, taken)));
+    assertEquals(Refusal.diskFull(), replicas.refusalOf(set("theirs", SOON, taken)));
 
     replicas.diskLevels.clear();
     assertEquals(Outcome.APPLIED, outcomeOf(delete(taken)));

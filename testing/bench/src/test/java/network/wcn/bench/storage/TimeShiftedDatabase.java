@@ -5,8 +5,8 @@ import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.domain.repair.GcState;
@@ -40,7 +40,7 @@ public final class TimeShiftedDatabase {
       PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
       // Otherwise GC would distrust the jump since the last run.
       GcFile.save(settings.storage().directory(), GcState.lastUsedAt(clock.unixSeconds()));
-      ConfirmedClock retention = new ConfirmedClock(clock);
+      EngineGcTime retention = new EngineGcTime(clock);
       new DatabaseServer(
               settings,
               settings.storage().engine().engine(false, retention, metrics),

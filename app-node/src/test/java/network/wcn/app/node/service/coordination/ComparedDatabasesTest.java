@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
@@ -146,7 +146,7 @@ class ComparedDatabasesTest {
             () -> rpc.transport(key.peerId()),
             metrics,
             clock,
-            new ConfirmedClock(clock),
+            new EngineGcTime(clock),
             ticker)
         .start(lifecycle, new Readiness());
     lifecycle.serving();

@@ -17,8 +17,8 @@ import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.db.service.ConfirmedClock;
 import network.wcn.app.db.service.DatabaseServer;
+import network.wcn.app.db.service.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
 import network.wcn.app.node.server.NodeServer;
@@ -154,7 +154,7 @@ abstract class InProcessNetwork {
     DatabaseSettings settings = DatabaseSettings.from(variables);
     PrometheusMetrics metrics = new PrometheusMetrics(ticker);
     Lifecycle lifecycle = new Lifecycle(new Readiness(), ticker);
-    ConfirmedClock retention = new ConfirmedClock(clock);
+    EngineGcTime retention = new EngineGcTime(clock);
     new DatabaseServer(
             settings,
             settings.storage().engine().engine(false, retention, metrics),

@@ -10,16 +10,16 @@ import network.wcn.port.time.WallClock;
  * Connects the storage engine with the {@link GcService}, which starts after it: carries the time
  * of the newest write one way, and the cutoff the other. It decides nothing. Thread-safe.
  */
-public final class ConfirmedClock implements GcTime {
+public final class EngineGcTime implements GcTime {
   private final WallClock clock;
   private volatile long newestWriteSeconds;
   private volatile GcCutoff cutoff = GcCutoff.NONE;
 
-  public ConfirmedClock(WallClock clock) {
+  public EngineGcTime(WallClock clock) {
     this.clock = clock;
   }
 
-  void limitTo(GcCutoff next) {
+  void setCutoff(GcCutoff next) {
     cutoff = next;
   }
 

@@ -7,10 +7,10 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import org.junit.jupiter.api.Test;
 
-class ConfirmedClockTest {
+class EngineGcTimeTest {
   private static final long NOON = 1_800_000_000L;
 
-  private final ConfirmedClock clock = new ConfirmedClock(() -> NOON * 1_000_000);
+  private final EngineGcTime clock = new EngineGcTime(() -> NOON * 1_000_000);
 
   @Test
   void nothingIsRemovedBeforeGcHasStarted() {
@@ -23,7 +23,7 @@ class ConfirmedClockTest {
   void anEngineThatReadsOnlyThePlainTimeAlsoWaitsForOtherReplicas() {
     clock.confirm(new RecordVersion(NOON * 1_000_000));
 
-    clock.limitTo(new GcCutoff(NOON, NOON - 86_400));
+    clock.setCutoff(new GcCutoff(NOON, NOON - 86_400));
 
     assertEquals(NOON - 86_400, clock.unixSeconds());
   }
