@@ -202,7 +202,7 @@ public final class TransferSchedule {
         && !waiting.isEmpty()
         && shardsInVotes() < MAX_SHARDS_IN_VOTES) {
       TransferTask task = waiting.remove();
-      if (task.needsOnlySweep()) {
+      if (task.needsOnlySweep(nowNanos)) {
         toSweep.add(task);
         continue;
       }

@@ -28,6 +28,9 @@ final class TransferSource {
   /** After 7 s or more without success. */
   private static final int FAILURES_UNTIL_GIVEN_UP = 4;
 
+  /** Far less than the two hours between a write's latest arrival and its removal as old. */
+  private static final Duration MAX_PROBE_AGE = Duration.ofHours(1);
+
   /** Whether the operator has anything to send. */
   enum State {
     UNKNOWN,
@@ -43,6 +46,7 @@ final class TransferSource {
   }
 
   private State state;
+  private long probedNanos;
   private int sentShards;
   private int copiesInFlight;
   private int failures;
@@ -62,6 +66,11 @@ final class TransferSource {
     return state == State.EMPTY || state == State.PRESUMED_EMPTY;
   }
 
+  /** Returns whether it lacks every value that is old now. It may have got some since its probe. */
+  boolean lacksAllOldValues(long nowNanos) {
+    return state == State.EMPTY && nowNanos - probedNanos < MAX_PROBE_AGE.toNanos();
+  }
+
   /** Returns whether a first probe has ended, in any way. */
   boolean hasAnswered() {
     return latestMiss.isPresent() || (state != State.UNKNOWN && state != State.PROBING);
@@ -72,6 +81,7 @@ final class TransferSource {
     boolean isDue = state == State.UNKNOWN && nowNanos - retryNanos >= 0;
     if (isDue) {
       state = State.PROBING;
+      probedNanos = nowNanos;
     }
     return isDue;
   }

@@ -40,11 +40,11 @@ final class TransferTask {
   }
 
   /**
-   * Returns whether a majority of complete replicas has reported that it holds nothing. Any old
-   * value in the local database was then deleted.
+   * Returns whether a majority of complete replicas has recently reported that it holds nothing.
+   * Any old value in the local database was then deleted.
    */
-  boolean needsOnlySweep() {
-    return count(slot -> sources.apply(slot).is(TransferSource.State.EMPTY)) >= transfer.majority();
+  boolean needsOnlySweep(long nowNanos) {
+    return count(slot -> sources.apply(slot).lacksAllOldValues(nowNanos)) >= transfer.majority();
   }
 
   /** Returns whether a majority holds nothing, or a refill has read all replicas. */

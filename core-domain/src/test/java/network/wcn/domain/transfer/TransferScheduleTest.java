@@ -327,6 +327,15 @@ class TransferScheduleTest {
     assertTrue(schedule.isComplete());
   }
 
+  @Test
+  void operatorsThatWereEmptyDaysAgoProveNoValueDeleted() {
+    TransferSchedule schedule = TransferSchedule.ofRefill(lost(1_000), 10);
+    schedule.nextProbes(now).forEach(probe -> schedule.probed(probe, Finding.EMPTY));
+
+    assertEquals(List.of(), schedule.next(now + Duration.ofDays(2).toNanos()));
+    assertTrue(schedule.isComplete());
+  }
+
   private static int onlySweep(TransferSchedule schedule, long nowNanos) {
     List<TransferSchedule.Attempt> attempts = schedule.next(nowNanos);
     assertEquals(1, attempts.size());
