@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
@@ -159,8 +160,8 @@ final class ThreeReplicas {
               .filter(each -> each.records.containsKey(key) && each.records.get(key).isLive(now))
               .toList();
       if (holders.size() >= 2) {
-        return StorageResponse.of(
-            new Answer.Found(LiveRecord.of(holders.getFirst().records.get(key), now)));
+        StoredRecord value = Objects.requireNonNull(holders.getFirst().records.get(key));
+        return StorageResponse.of(new Answer.Found(LiveRecord.of(value, now)));
       }
       if (running().count() - holders.size() < 2) {
         return StorageResponse.of(Refusal.network("undecided"));

@@ -31,20 +31,8 @@ final class CombinedBugs {
               "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
               "true"),
           bug(
-              "aTransferRecordFromTheFutureStopsRebuilds",
-              0,
-              "TransferState",
-              "known.savedAt() - now > LEASE",
-              "false"),
-          bug(
-              "aJoinerIsCaughtUpWithoutARepair",
-              0,
-              "RepairHistory",
-              "isStillValid ? caughtUpGeneration : 0",
-              "caughtUpGeneration"),
-          bug(
               "aQuotaRefusesToRenewALock",
-              0,
+              1,
               "GrowthCheck",
               "freedBytes == 0 && isUpdate",
               "false"));

@@ -96,7 +96,7 @@ public final class CombinedSimulation {
     }
     return switch (random.nextInt(12)) {
       case 0 -> random.nextLong(12, 60) * HOUR_NANOS;
-      case 1, 2, 3, 4, 5 -> (long) Math.pow(300, random.nextDouble()) * 60 * World.SECOND;
+      case 1, 2, 3, 4, 5 -> ((long) Math.pow(300, random.nextDouble())) * 60 * World.SECOND;
       default -> random.nextLong(30 * World.SECOND);
     };
   }

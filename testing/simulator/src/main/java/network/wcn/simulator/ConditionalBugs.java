@@ -28,7 +28,7 @@ final class ConditionalBugs {
               "true"),
           bug(
               "differingRecordsAreNotRead",
-              0,
+              4,
               "ConditionalCoordination",
               ".count() == 1",
               ".count() >= 1"),

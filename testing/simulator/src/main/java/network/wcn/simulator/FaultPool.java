@@ -29,6 +29,9 @@ final class FaultPool {
   private static final List<Long> CLOCK_ERROR_SECONDS =
       List.of(SMALL_ERROR_SECONDS, 7_200L, 3 * 86_400L, 365 * 86_400L);
 
+  private static final List<DiskBudget.Level> STRICT_LEVELS =
+      List.of(DiskBudget.Level.DELETES_OF_STORED_VALUES, DiskBudget.Level.NO_WRITES);
+
   /** What can go wrong. */
   private enum Kind {
     ABSENCE,
@@ -222,7 +225,7 @@ final class FaultPool {
     DiskBudget.Level level =
         random.nextBoolean()
             ? DiskBudget.Level.DELETES_AND_TTLS
-            : DiskBudget.Level.values()[random.nextInt(2, 4)];
+            : STRICT_LEVELS.get(random.nextInt(STRICT_LEVELS.size()));
     for (int slot : random.nextInt(4) == 0 ? slots() : List.of(nextVictim())) {
       fill(slot, level);
     }
@@ -300,11 +303,9 @@ final class FaultPool {
     List<Integer> members = new ArrayList<>(world.chain.keyspacesInUse().getFirst().members());
     List<Integer> spares = slots().stream().filter(slot -> !members.contains(slot)).toList();
     if (kind == Kind.REPLACEMENT || spares.isEmpty()) {
-      members.remove(
-          members.stream()
-              .filter(away::contains)
-              .findFirst()
-              .orElse(members.get(random.nextInt(members.size()))));
+      int anyMember = members.get(random.nextInt(members.size()));
+      int leaver = members.stream().filter(away::contains).findFirst().orElse(anyMember);
+      members.removeIf(slot -> slot == leaver);
     }
     spares.stream().limit(kind == Kind.GROWTH ? 2 : 1).forEach(members::add);
     if (world.traits.geography().isEmpty() && members.size() < Keyspace.MIN_OPERATORS) {

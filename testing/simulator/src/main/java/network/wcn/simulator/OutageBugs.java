@@ -8,7 +8,7 @@ final class OutageBugs {
       List.of(
           bug(
               "incompleteDatabasesCountAsEmpty",
-              3,
+              21,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),

@@ -311,7 +311,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  101,
+                  83,
                   "ReplicaState",
                   "return !exact && record.isEmpty();",
                   "return false;")
@@ -448,7 +448,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  3,
+                  23,
                   "instance/Claim",
                   "network.equals(owner.network()) && ",
                   "")
@@ -504,7 +504,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "borrowedNodesCountForNobody",
-                  0,
+                  2,
                   "Affiliation",
                   "view.ownSlot(self, ofDatabase)",
                   "OptionalInt.empty()")
@@ -525,7 +525,8 @@ public final class SeededBugs {
               OutageBugs.ALL,
               AbsenceBugs.ALL,
               ConditionalBugs.ALL,
-              ClockBugs.ALL, CombinedBugs.ALL)
+              ClockBugs.ALL,
+              CombinedBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

@@ -28,7 +28,7 @@ final class VerifiedBugs {
           bug("versionsAreNotSigned", 0, "SignedRecord", ".putLong(version.micros())", ""),
           bug(
               "verifiedReadsWriteNothingBack",
-              4,
+              20,
               "VerifiedCoordination",
               "writes.add(next.get());",
               ""),
@@ -66,7 +66,7 @@ final class VerifiedBugs {
               "_ -> true"),
           bug(
               "refillingHolderCountsAsEmpty",
-              0,
+              5,
               "ReplicaTally",
               "!sets.primary().replicas().contains(replica)",
               "true"),

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.harness.Extended;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +21,26 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Extended
 class CorrectedClockIT {
   @TempDir private Path directory;
+
+  @Test
+  void writesTakeEffectAfterARoughAndThenAnExactCorrection() throws IOException {
+    Duration rough = Duration.ofSeconds(170);
+    try (MachineProcesses machines = new MachineProcesses(directory, 1, "rocksdb")) {
+      Duration year = Duration.ofDays(365);
+      for (Duration step : List.of(year, rough.minus(year))) {
+        machines.pass(step);
+        machines.start(machines.all());
+        machines.clientOnMachine("set key wrong --ttl unlimited");
+        machines.kill(machines.all());
+      }
+      machines.pass(rough.negated());
+      machines.start(machines.all());
+
+      var _ = machines.client("set key right");
+
+      assertEquals(Optional.of("right"), machines.client("get key"));
+    }
+  }
 
   @ParameterizedTest
   @CsvSource({"1,rocksdb,PT2H", "3,lmdb,P3650D"})

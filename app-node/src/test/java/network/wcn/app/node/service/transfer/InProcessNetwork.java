@@ -3,7 +3,9 @@ package network.wcn.app.node.service.transfer;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
 import static network.wcn.harness.Waiting.await;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -146,8 +148,19 @@ abstract class InProcessNetwork {
   }
 
   void startDatabase(int slot) {
+    startDatabase(slot, Map.of());
+  }
+
+  /** Starts a database with a reserve so large that it refuses new values. */
+  void startFullDatabase(int slot) throws IOException {
+    long reserveBytes = Files.getFileStore(directory).getUsableSpace() * 3 / 2;
+    startDatabase(slot, Map.of("STORAGE_FREE_RESERVE_BYTES", String.valueOf(reserveBytes)));
+  }
+
+  private void startDatabase(int slot, Map<String, String> extraVariables) {
     SecretKey key = databaseKey(slot);
     Map<String, String> variables = variables(key, databasePort(slot));
+    variables.putAll(extraVariables);
     variables.put("ADMIN_SERVER_PORT", "0");
     variables.put("STORAGE_BACKEND", engine);
     variables.put("ROCKSDB_DIR", directoryOf(slot).toString());

@@ -3,9 +3,11 @@ package network.wcn.app.node.service.transfer;
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,15 +21,19 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.node.service.TestNetwork;
+import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.repair.GcClock;
@@ -36,6 +42,7 @@ import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.KeyspaceCalls;
@@ -180,6 +187,77 @@ class OutageIT extends InProcessNetwork {
     IntStream.range(0, 3).forEach(slot -> awaitMetric(slot, "wcn_node_caught_up 1"));
 
     assertNothingIsLostOrBack(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFullReplicaThatWasGivenUpDropsWhatWasDeleted(boolean isRestored) throws Exception {
+    writeAndSwitchOff();
+    giveUpTheSecond(0);
+    giveUpTheSecond(2);
+    if (isRestored) {
+      MissingShardsFile.mark(directoryOf(1));
+    }
+
+    start(0, 2);
+    startFullDatabase(1);
+    startNode(1);
+
+    await().until(() -> !holdsValue(1, DELETED));
+    assertFalse(holdsValue(1, KEPT), "the disk is still full");
+    assertNothingIsLostOrBack(0);
+  }
+
+  /** Looks into a database, even if it is being rebuilt. */
+  private boolean holdsValue(int slot, RecordKey key) throws ShardReader.MissedException {
+    List<PayloadKind> found = new ArrayList<>();
+    try (var transport = rpc.transport(key(CLIENT).peerId());
+        RpcLink link =
+            transport.dial(
+                target(databaseKey(slot), databasePort(slot) + 1, Api.DATABASE),
+                ClusterLinks.BULK)) {
+      TransferTimeouts timeouts = new TransferTimeouts(TransferTimeouts.OF_SHARDS, ticker);
+      new ShardReader(link, 1, ShardReader.Scope.INCOMPLETE, timeouts, ticker)
+          .read(
+              ShardSet.ALL.filter(ShardId.of(key.key())::equals),
+              (_, _, record) -> found.add(record.header().kind()));
+    }
+    return found.contains(PayloadKind.VALUE);
+  }
+
+  @Test
+  void aReplicaThatWasFullDoesNotDeclareTheWritesThatItMissedDeleted() throws Exception {
+    placeOnThree();
+    start(0, 1, 2);
+    awaitReady();
+    switchOff(2);
+    set(KEPT);
+    switchOff(0, 1);
+    for (int round = 0; round < 3; round++) {
+      aheadMicros.addAndGet(TimeUnit.HOURS.toMicros(13));
+      start(1);
+      startFullDatabase(2);
+      startNode(2);
+      awaitComparedWithTheSecond(2);
+      switchOff(1, 2);
+    }
+
+    FileTree.remove(directoryOf(1));
+    start(0, 1, 2);
+    awaitReady();
+
+    assertEquals(Optional.of(VALUE), read(0, KEPT));
+  }
+
+  private void awaitComparedWithTheSecond(int slot) {
+    long lastHour = clock.unixSeconds() - 3_600;
+    await()
+        .until(() ->
+            GcFile.read(directoryOf(slot))
+                .flatMap(GcState::history)
+                .map(history -> history.peers().get(1))
+                .filter(peer -> peer.confirmedSeconds() > lastHour)
+                .isPresent());
   }
 
   @Test
