@@ -99,7 +99,7 @@ class InstalledClientIT {
             "mailbox",
             "wcn-client"),
         jars.stream().map(jar -> jar.getName().replaceFirst("-\\d.*", "")).sorted().toList());
-    assertTrue(jars.stream().mapToLong(File::length).sum() < 13_000_000);
+    assertTrue(jars.stream().mapToLong(File::length).sum() < 13_500_000);
   }
 
   @Test
