@@ -244,7 +244,7 @@ final class FaultPool {
   /** Removes the other files from an operator's disk. */
   void makeRoom(int slot) {
     world.trace(() -> "operator " + slot + " gets disk space");
-    if (full.remove(slot)) {
+    if (full.remove(slot) && database(slot).disk.level() != DiskBudget.Level.ALL_WRITES) {
       returnedNanos.put(slot, world.nowNanos());
     }
     database(slot).disk.removeOtherFiles();
