@@ -47,6 +47,7 @@ import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -226,6 +227,7 @@ class OutageIT extends InProcessNetwork {
   }
 
   @Test
+  @Timeout(600)
   void aReplicaThatWasFullDoesNotDeclareTheWritesThatItMissedDeleted() throws Exception {
     placeOnThree();
     start(0, 1, 2);
