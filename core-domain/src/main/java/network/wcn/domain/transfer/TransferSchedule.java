@@ -306,9 +306,19 @@ public final class TransferSchedule {
         });
   }
 
-  /** A copy failed through no fault of the operators that were asked. */
+  /**
+   * A copy failed through no fault of the operators that were asked. Their earlier failures are
+   * cleared, or a disk that stays full would let them add up until the operators count as away.
+   */
   public void postponed(int id) {
-    end(id).map(Running::task).ifPresent(held::add);
+    end(id)
+        .ifPresent(running -> {
+          running.sources.stream()
+              .map(this::source)
+              .filter(source -> !source.hasLostItsData())
+              .forEach(TransferSource::recover);
+          held.add(running.task);
+        });
   }
 
   /**

@@ -336,6 +336,16 @@ class TransferScheduleTest {
     assertTrue(schedule.isComplete());
   }
 
+  @Test
+  void aSourceThatAnswersIsNotBlamedForACopyThatFoundNoSpace() {
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+    schedule.missed(schedule.next(now).getFirst().id(), 1, "broke off", Miss.FAILED, now);
+
+    schedule.postponed(schedule.next(now + Duration.ofMinutes(1).toNanos()).getFirst().id());
+
+    assertTrue(schedule.sources().values().stream().allMatch(sent -> sent.problem().isEmpty()));
+  }
+
   private static int onlySweep(TransferSchedule schedule, long nowNanos) {
     List<TransferSchedule.Attempt> attempts = schedule.next(nowNanos);
     assertEquals(1, attempts.size());

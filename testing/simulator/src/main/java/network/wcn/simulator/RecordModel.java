@@ -121,6 +121,8 @@ final class RecordModel {
     State next = seen.or(() -> gone).orElseThrow();
     if (!next.equals(current)) {
       uncertain.remove(next);
+      // A value that has come back may be removed again.
+      gone.filter(_ -> mayReturn.contains(next)).ifPresent(uncertain::add);
       current = next;
       establishedNanos = nowNanos;
     }
