@@ -100,7 +100,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       names = "--combined",
       description =
           "Simulate weeks of overlapping faults: absences, full and lost disks, migrations and"
-              + " clock steps. With --seeds 1, prints each fault and operation.")
+              + " clock steps. For a single seed, prints each fault and operation.")
   private boolean hasCombinedFaults;
 
   @Override

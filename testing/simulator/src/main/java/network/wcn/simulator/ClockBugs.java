@@ -25,7 +25,13 @@ final class ClockBugs {
               "Overwrite",
               "other.id() == id || isReplacedBy(other, nowUnixSeconds)",
               "false"),
-          bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""));
+          bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""),
+          bug(
+              "aSecondClockCorrectionSuppressesWrites",
+              5,
+              "Overwrite",
+              "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
+              "true"));
 
   private ClockBugs() {}
 

@@ -1,5 +1,6 @@
 package network.wcn.simulator;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ public final class ClockSimulation {
   private static final long YEAR_SECONDS = 365 * 86_400L;
   private static final List<Long> JUMP_SECONDS =
       List.of(90L, 7_200L, 90 * 86_400L, 10 * YEAR_SECONDS);
+  private static final long ROUGH_ERROR_SECONDS = 170;
   private static final int WRITES_PER_PHASE = 12;
   private static final int MAX_ATTEMPTS = 20;
 
@@ -79,7 +81,7 @@ public final class ClockSimulation {
       work();
     }
     wrongUntilSeconds = world.clocks.unixSeconds();
-    moveClocks(-jumpSeconds);
+    correctClocks(jumpSeconds);
     world.operators.forEach(operator -> operator.database.compact());
     work();
     work();
@@ -88,6 +90,27 @@ public final class ClockSimulation {
     moveClocks(Math.max(0, wrongUntilSeconds - world.clocks.unixSeconds() - 150));
     work();
     return new SimulationReport(answered, failed, world.directAnswers, world.nowNanos());
+  }
+
+  /**
+   * A large error is sometimes corrected roughly first, with a write to each record after each
+   * step.
+   */
+  private void correctClocks(long errorSeconds) {
+    if (errorSeconds <= REFUSAL_WINDOW_SECONDS || random.nextInt(3) > 0) {
+      moveClocks(-errorSeconds);
+      return;
+    }
+    world.network.heal();
+    for (long step : List.of(ROUGH_ERROR_SECONDS - errorSeconds, -ROUGH_ERROR_SECONDS)) {
+      keys.forEach(this::write);
+      wrongUntilSeconds = Math.max(wrongUntilSeconds, world.clocks.unixSeconds());
+      world.pass(5 * World.SECOND);
+      moveClocks(step);
+    }
+    keys.forEach(this::write);
+    keys.forEach(this::read);
+    world.pass(ROUGH_ERROR_SECONDS * World.SECOND);
   }
 
   private void moveClocks(long seconds) {
@@ -130,6 +153,7 @@ public final class ClockSimulation {
   }
 
   /** Makes a random write, and returns it once it is acknowledged. */
+  @CanIgnoreReturnValue
   private Operation write(RecordKey key) {
     world.pass(World.SECOND / 2); // More than the clients' clocks differ.
     Optional<LiveRecord> before = read(key);

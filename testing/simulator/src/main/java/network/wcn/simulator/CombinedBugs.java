@@ -25,12 +25,6 @@ final class CombinedBugs {
               "holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS",
               "Level.DELETES_AND_TTLS"),
           bug(
-              "aSecondClockCorrectionSuppressesWrites",
-              210,
-              "Overwrite",
-              "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
-              "true"),
-          bug(
               "aQuotaRefusesToRenewALock",
               1,
               "GrowthCheck",
