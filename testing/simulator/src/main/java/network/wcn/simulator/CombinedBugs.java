@@ -8,19 +8,19 @@ final class CombinedBugs {
       List.of(
           bug(
               "aReplicaVouchesForWritesThatItCouldNotStore",
-              0,
+              289,
               "RepairDriver",
               "result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds()",
               "result.startSeconds()"),
           bug(
               "aRebuildOnAFullDiskEndsBeforeItFreesSpace",
-              0,
+              595,
               "SimulatedMigrations",
               "isStored &= node.database().load(records);",
               "if (!node.database().load(records)) { driver.copyPostponed(effect); return; }"),
           bug(
               "aFullDiskRefusesTheDeletesThatItHasMissed",
-              0,
+              499,
               "DiskAdmission",
               "holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS",
               "Level.DELETES_AND_TTLS"),
