@@ -37,9 +37,9 @@ public sealed interface RepairReply {
     /**
      * Returns the Unix time up to which the database vouches for deletes in a shard: if it lacks a
      * value that was {@linkplain network.wcn.domain.record.OldValues old} then, that value was
-     * deleted or never acknowledged. It has to have fetched everything by that time. It vouches no
-     * further than it must: not unless it has given up a replica, and not beyond the time that GC
-     * has reached, from which on it shows its tombstones.
+     * deleted or never acknowledged. It has to have fetched everything by that time. The result is
+     * 0 unless it has given up a replica. It is never later than the time that GC has reached,
+     * because the database still has the tombstones after that time.
      */
     public long vouchedSeconds(ClusterView view, ShardId shard) {
       long primaryVersion =

@@ -151,13 +151,13 @@ public final class ShardCopy {
     return switch (pass) {
       case Pass.Vote _ -> {
         if (isVotedOn) {
-          int _ = countHolder(pass, key);
+          int _ = addHolder(pass, key);
         }
         yield Optional.empty();
       }
       case Pass.Copy _ ->
           !isVotedOn
-                  || hasEnoughHolders(countHolder(pass, key), header)
+                  || hasEnoughHolders(addHolder(pass, key), header)
                   || !header.isLive(nowUnixSeconds)
               ? Optional.of(record)
               : Optional.empty();
@@ -168,8 +168,8 @@ public final class ShardCopy {
     };
   }
 
-  /** Returns the passes that had the value so far, this one included. */
-  private int countHolder(Pass pass, RecordKey key) {
+  /** Notes that {@code pass} has the value. Returns a bit mask of all passes that had it so far. */
+  private int addHolder(Pass pass, RecordKey key) {
     return holders.merge(hash(key), bitOf(pass), (a, b) -> a | b);
   }
 
