@@ -201,16 +201,18 @@ public final class RepairDriver {
   private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
     RepairHistory.Peer before = history.peer(slot);
     long confirmedBefore = before.isLegacy() ? 0 : before.confirmedSeconds();
+    boolean isConfirmed =
+        result.isPeerConfirmed() && !history.hasPurgedWithout(slot, result.startSeconds());
     history = history.withHeldBytes(result.heldBytes());
     record(
         slot,
         new RepairHistory.Peer(
             result.hasFetchedAll() ? generation() : before.generation(),
             result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds(),
-            result.isPeerConfirmed() ? result.startSeconds() : confirmedBefore,
-            result.isPeerConfirmed() ? 0 : before.missedRounds(),
+            isConfirmed ? result.startSeconds() : confirmedBefore,
+            isConfirmed ? 0 : before.missedRounds(),
             /* isLegacy= */ false));
-    if (result.hasFetchedAll() && result.isPeerConfirmed()) {
+    if (result.hasFetchedAll() && isConfirmed) {
       work.remove(slot);
       return;
     }

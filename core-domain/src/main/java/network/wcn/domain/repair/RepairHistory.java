@@ -139,6 +139,14 @@ public record RepairHistory(
         .orElse(0L);
   }
 
+  /**
+   * Returns whether GC has gone beyond the given time without waiting for a peer. A comparison that
+   * began then says nothing about the tombstones that were purged afterwards.
+   */
+  boolean hasPurgedWithout(int slot, long unixSeconds) {
+    return peer(slot).isGivenUp() && roundSeconds > unixSeconds;
+  }
+
   boolean hasGivenUpAnyOf(ReplicaSet replicas) {
     return replicas.slots().stream().anyMatch(slot -> peer(slot).isGivenUp());
   }

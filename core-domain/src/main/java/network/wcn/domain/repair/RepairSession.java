@@ -30,7 +30,11 @@ import network.wcn.domain.replication.StorageResponse;
  * a replica that was given up gets rid of its stale values, while it serves and even on a full
  * disk.
  *
- * <p>Not thread-safe. After a failed step, the next one resumes at the same place.
+ * <p>After a failed step, the next one resumes at the same place. That can be weeks later, when GC
+ * has gone on without the peer. So a record is stored in the step that has read it, and is judged
+ * by how far GC has gone at that moment.
+ *
+ * <p>Not thread-safe.
  */
 public final class RepairSession {
   /** The calls that a session makes. Each returns when it has ended. */
@@ -75,7 +79,6 @@ public final class RepairSession {
   private final int peer;
   private volatile long ownForgottenBy;
   private final Deque<Dispute> disputes = new ArrayDeque<>();
-  private final List<RepairReply.Row> missed = new ArrayList<>();
   private Optional<RecordRepair> rule = Optional.empty();
   private long peerForgottenBy;
   private Optional<RepairRange> unhashed = Optional.empty();
@@ -103,9 +106,6 @@ public final class RepairSession {
   public Step step(Replicas replicas, long nowUnixSeconds) {
     if (rule.isEmpty()) {
       return begin(replicas, nowUnixSeconds);
-    }
-    if (!missed.isEmpty()) {
-      return storeMissed(replicas);
     }
     if (!disputes.isEmpty()) {
       return new Step.Voting(
@@ -172,21 +172,21 @@ public final class RepairSession {
       return failure(reply);
     }
     Predicate<RecordKey> isCovered = sent.cutAt(ours.cutAt()).keys();
-    reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
+    List<RepairReply.Row> missed =
+        reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), records);
     differing =
         ours.cutAt()
             .or(theirs::cutAt)
             .map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
-    return missed.isEmpty() ? new Step.Advanced(RepairProgress.NONE) : storeMissed(replicas);
+    return store(replicas, missed);
   }
 
   /** The session goes on after a failure, because a full disk needs the evidence to free space. */
-  private Step storeMissed(Replicas replicas) {
-    List<RepairReply.Row> rows = List.copyOf(missed);
-    missed.clear();
+  private Step store(Replicas replicas, List<RepairReply.Row> rows) {
     boolean areStored =
-        replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(rows))
-            instanceof RepairReply.Status;
+        rows.isEmpty()
+            || replicas.ask(neighbours.ownSlot(), new RepairRequest.Store(rows))
+                instanceof RepairReply.Status;
     hasFetchedAll &= areStored;
     return new Step.Advanced(new RepairProgress(0, areStored ? rows.size() : 0));
   }
@@ -200,15 +200,15 @@ public final class RepairSession {
     return records;
   }
 
-  /** Notes what each side lacks. */
-  private void reconcile(
+  /** Returns the records that we have missed, and notes the disputes and what the peer lacks. */
+  private List<RepairReply.Row> reconcile(
       Map<RecordKey, StoredRecord> ours,
       Map<RecordKey, StoredRecord> theirs,
       RecordRepair records) {
     long now = records.nowUnixSeconds();
+    List<RepairReply.Row> missed = new ArrayList<>();
     theirs.forEach((key, record) -> {
-      switch (records.needOf(
-          key, Optional.ofNullable(ours.get(key)), record, Math.min(now, ownForgottenBy))) {
+      switch (records.needOf(key, Optional.ofNullable(ours.get(key)), record, ownForgottenBy)) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
         case VOTE -> disputes.add(new Dispute(key, Optional.of(record)));
@@ -221,13 +221,15 @@ public final class RepairSession {
         case VOTE -> disputes.add(new Dispute(key, Optional.empty()));
       }
     });
+    return missed;
   }
 
   /**
    * Takes the responses to the reads of {@link Step.Voting}, in their order. A read succeeds
    * without repairing every replica, so the session stores what we lack itself.
    */
-  public void onVotes(List<StorageResponse> responses) {
+  public Step onVotes(Replicas replicas, List<StorageResponse> responses) {
+    List<RepairReply.Row> missed = new ArrayList<>();
     for (StorageResponse response : responses) {
       Dispute dispute = disputes.remove();
       if (!(response instanceof StorageResponse.Succeeded(Answer.Found(var found), var _))) {
@@ -242,6 +244,7 @@ public final class RepairSession {
     if (responses.stream().allMatch(StorageResponse.Refused.class::isInstance)) {
       disputes.clear(); // The others would fail for the same reason.
     }
+    return store(replicas, missed);
   }
 
   private static Step failureOfPeer(RepairReply reply) {

@@ -136,7 +136,7 @@ final class ThreeReplicas {
     private void step(RepairSession session, long nanos) {
       RepairSession.Step step = session.step(this, now);
       if (step instanceof RepairSession.Step.Voting(var reads)) {
-        session.onVotes(reads.stream().map(read -> vote(read.recordKey())).toList());
+        step = session.onVotes(this, reads.stream().map(read -> vote(read.recordKey())).toList());
       }
       var _ = driver.onStep(session, step, Duration.ofMillis(1), now, nanos);
     }

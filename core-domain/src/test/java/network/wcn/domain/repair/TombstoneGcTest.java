@@ -121,6 +121,42 @@ class TombstoneGcTest {
     assertThat(c.vouchesFor(value)).isFalse();
   }
 
+  private void stopThirdInASessionAfterItSends(Class<? extends RepairReply> last) {
+    c.replies =
+        reply -> {
+          c.isUp = !last.isInstance(reply);
+          return reply;
+        };
+    a.restart();
+    network.settle();
+    c.replies = reply -> reply;
+  }
+
+  @Test
+  void aSessionThatResumesAfterAWeekDoesNotCopyAValueThatWasDeletedMeanwhile() {
+    stopThirdInASessionAfterItSends(RepairReply.Status.class);
+    delete();
+    network.passDays(9);
+
+    c.restart();
+    network.settle();
+
+    assertThat(network.all).allMatch(member -> member.records.isEmpty());
+  }
+
+  @Test
+  void aSessionThatBeganBeforeAReplicaWasGivenUpDoesNotConfirmIt() {
+    stopThirdInASessionAfterItSends(RepairReply.Hashes.class);
+    delete();
+    network.passDays(9);
+
+    c.replies = _ -> new RepairReply.Failed("busy");
+    c.isUp = true;
+    network.settle();
+
+    assertThat(third().isGivenUp()).isTrue();
+  }
+
   @Test
   void aReplicaThatRefusesEveryWriteForAWeekIsGivenUpLikeAnAbsentOne() {
     c.isUp = false;

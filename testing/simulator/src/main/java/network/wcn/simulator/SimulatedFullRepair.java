@@ -113,7 +113,7 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
           response -> {
             if (responses.putIfAbsent(index, response) == null
                 && responses.size() == reads.size()) {
-              session.onVotes(List.copyOf(responses.values()));
+              RepairSession.Step _ = session.onVotes(this, List.copyOf(responses.values()));
               then.run();
             }
           };

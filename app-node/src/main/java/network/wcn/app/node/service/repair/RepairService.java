@@ -157,11 +157,11 @@ public final class RepairService implements AutoCloseable {
       return POLL_INTERVAL;
     }
     int ownSlot = current.neighbours().ownSlot();
-    RepairSession.Step step =
-        session.get().step((slot, request) -> ask(slot, ownSlot, request), clock.unixSeconds());
+    RepairSession.Replicas calls = (slot, request) -> ask(slot, ownSlot, request);
+    RepairSession.Step step = session.get().step(calls, clock.unixSeconds());
     if (step instanceof RepairSession.Step.Voting(var reads)) {
       List<CompletableFuture<StorageResponse>> running = reads.stream().map(quorumRead).toList();
-      session.get().onVotes(running.stream().map(CompletableFuture::join).toList());
+      step = session.get().onVotes(calls, running.stream().map(CompletableFuture::join).toList());
     }
     long endNanos = ticker.nanos();
     Duration pause;
