@@ -16,14 +16,16 @@ import network.wcn.port.time.Ticker;
 /**
  * Makes and checks the tokens of QUIC Retry packets, which prove a client's address.
  *
- * <p>A token is valid for 15 s. It is the time (8 bytes), a tag over time, address, port and
- * connection ID (16 bytes), and the client's first connection ID. Safe for use by many threads.
+ * <p>A token is valid for 15 s. It is a fixed prefix (4 bytes), the time (8 bytes), a tag over
+ * time, address, port and connection ID (16 bytes), and the client's first connection ID. Safe for
+ * use by many threads.
  *
  * @see "RFC 9000 section 8.1.2"
  */
 final class RetryTokens {
   private static final String ALGORITHM = "HmacSHA256";
   private static final long LIFETIME_NANOS = TimeUnit.SECONDS.toNanos(15);
+  private static final Bytes PREFIX = Bytes.utf8("wcnR");
   private static final int TIME_SIZE_BYTES = 8;
   private static final int TAG_SIZE_BYTES = 16;
   private static final int MAX_CONNECTION_ID_BYTES = 20;
@@ -46,16 +48,26 @@ final class RetryTokens {
   Bytes issue(Bytes id, InetSocketAddress address) {
     long now = ticker.nanos();
     return Bytes.wrap(
-        ByteBuffer.allocate(TIME_SIZE_BYTES + TAG_SIZE_BYTES + id.size())
+        ByteBuffer.allocate(PREFIX.size() + TIME_SIZE_BYTES + TAG_SIZE_BYTES + id.size())
+            .put(PREFIX.unsafeArray())
             .putLong(now)
             .put(tag(now, address, id.unsafeArray()))
             .put(id.unsafeArray())
             .array());
   }
 
-  /** Returns what the client called us at first, if the token is valid. */
+  /** Returns whether a token is from a Retry packet, be it of this process or an earlier one. */
+  static boolean isRetryToken(Bytes token) {
+    return token.startsWith(PREFIX);
+  }
+
+  /**
+   * Returns what the client called us at first, if the token is valid.
+   *
+   * @param given a {@linkplain #isRetryToken Retry token}
+   */
   Optional<Bytes> check(Bytes given, InetSocketAddress address) {
-    byte[] token = given.unsafeArray();
+    byte[] token = given.slice(PREFIX.size(), given.size()).toArray();
     int idSize = token.length - TIME_SIZE_BYTES - TAG_SIZE_BYTES;
     if (idSize < 0 || idSize > MAX_CONNECTION_ID_BYTES) {
       return Optional.empty();

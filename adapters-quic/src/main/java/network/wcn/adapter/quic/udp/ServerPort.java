@@ -156,13 +156,16 @@ final class ServerPort implements UdpSocket.Reader {
   /** Makes a connection, or asks the client for a proof of its address first. */
   private UdpSocket.@Nullable Reader admit(
       Bytes clientId, Bytes id, InetSocketAddress client, ByteBuffer in) {
-    Optional<Bytes> firstId = group.tokens.check(bytes(in, size(in)), client);
-    if (firstId.isEmpty()) {
+    Bytes token = bytes(in, size(in));
+    if (!RetryTokens.isRetryToken(token)) {
       // Clients keep tokens by the server's name, and so send us those of others (NEW_TOKEN).
       reply(retry(clientId, id, group.tokens.issue(id, client)), client);
       return null;
     }
-    if (id.size() != Route.ID_BYTES || !acceptor.admits(client.getAddress())) {
+    // A client accepts only one Retry packet. If its token is from before our restart, a second one
+    // would make it wait as for a slow server; silence makes it start over.
+    Optional<Bytes> firstId = group.tokens.check(token, client);
+    if (firstId.isEmpty() || id.size() != Route.ID_BYTES || !acceptor.admits(client.getAddress())) {
       return null;
     }
     // The client has taken the ID of our Retry packet.
