@@ -3,6 +3,7 @@ package network.wcn.domain.repair;
 import java.util.Optional;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.Retention;
+import network.wcn.domain.replica.ReferenceOrigin;
 
 /**
  * The database's side of repair: decides how far GC may go, which node runs the repairs, and when
@@ -76,7 +77,7 @@ public final class DatabaseGc {
       // The time in which the process was suspended does not count.
       unattendedSeconds += Math.min(elapsed, LEASE_SECONDS);
     }
-    if (TimeoutGc.appliesToOwnNodes(unattendedSeconds)) {
+    if (LegacyGc.appliesToOwnNodes(unattendedSeconds)) {
       hasRepairingNodes = false;
       state = state.withHistory(Optional.empty());
     }
@@ -94,6 +95,16 @@ public final class DatabaseGc {
   /** Notes that shards arrive from other replicas, which may have purged more tombstones. */
   public void noteCopy(long wallSeconds) {
     state = state.forgettingUpTo(wallSeconds);
+  }
+
+  /**
+   * Notes that some shards lack tombstones as if GC had already run until their origin ends. So a
+   * repair copies a value that only a peer has only after a quorum read. Call it after each tick.
+   */
+  public void noteOrigin(ReferenceOrigin origin, long wallSeconds) {
+    if (origin.isRecent(wallSeconds)) {
+      state = state.forgettingUpTo(origin.untilSeconds());
+    }
   }
 
   /** Begins a new generation. */

@@ -9,8 +9,9 @@ import network.wcn.domain.record.Retention;
  *
  * @param expiredBySeconds the latest expiry time that GC was given, for use without a server
  * @param forgottenBySeconds the latest tombstone time that GC was ever given, or the time of the
- *     latest copy from other replicas. The database has every tombstone that was not a day old then
- * @param history empty while no node runs repairs, so that {@link TimeoutGc} applies
+ *     latest copy from other replicas, or a day after a copy from the reference. The database has
+ *     every tombstone that was not a day old then
+ * @param history empty while no node runs repairs, so that {@link LegacyGc} applies
  */
 public record GcState(
     GcClock clock,
@@ -31,7 +32,7 @@ public record GcState(
   public GcCutoff cutoffAt(long expirySeconds) {
     return new GcCutoff(
         expirySeconds,
-        history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(TimeoutGc.NO_LIMIT));
+        history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(LegacyGc.NO_LIMIT));
   }
 
   /** Returns the state after the operator has confirmed that the wall clock is right. */

@@ -151,7 +151,7 @@ public final class RepairDriver {
 
   private boolean isDue(int slot, long nowUnixSeconds) {
     RepairHistory.Peer peer = history.peer(slot);
-    long period = peer.isLegacy() ? TimeoutGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
+    long period = peer.isLegacy() ? LegacyGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
     return isUrgent(slot) || nowUnixSeconds >= peer.syncedSeconds() + period;
   }
 
@@ -186,7 +186,7 @@ public final class RepairDriver {
       }
       case RepairSession.Step.Unsupported _ -> {
         current.notBeforeNanos = retryNanos;
-        if (TimeoutGc.appliesToPeer(history.peer(slot), current.unansweredCalls)) {
+        if (LegacyGc.appliesToPeer(history.peer(slot), current.unansweredCalls)) {
           work.remove(slot);
           record(slot, RepairHistory.Peer.legacy(generation(), nowUnixSeconds));
         }

@@ -57,7 +57,7 @@ public record RepairHistory(
    * @param fetchedSeconds we have all records that the peer had at this Unix time
    * @param confirmedSeconds the peer has all our records that were a day old at this Unix time
    * @param missedRounds how many rounds have ended without it since then
-   * @param isLegacy whether it falls under {@link TimeoutGc}
+   * @param isLegacy whether it falls under {@link LegacyGc}
    */
   public record Peer(
       long generation,
@@ -114,7 +114,7 @@ public record RepairHistory(
     long seconds = nowUnixSeconds - (isMigrating ? MAX_MISSED_ROUNDS * PERIOD_SECONDS : 0);
     for (Peer peer : peers.values()) {
       long allowed = peer.isGivenUp() ? roundSeconds : peer.confirmedSeconds;
-      seconds = Math.min(seconds, peer.isLegacy ? TimeoutGc.NO_LIMIT : allowed);
+      seconds = Math.min(seconds, peer.isLegacy ? LegacyGc.NO_LIMIT : allowed);
     }
     return seconds;
   }
@@ -145,6 +145,11 @@ public record RepairHistory(
    */
   boolean hasPurgedWithout(int slot, long unixSeconds) {
     return peer(slot).isGivenUp() && roundSeconds > unixSeconds;
+  }
+
+  /** Returns how many peers take no part in full repair. */
+  public long legacyPeerCount() {
+    return peers.values().stream().filter(Peer::isLegacy).count();
   }
 
   boolean hasGivenUpAnyOf(ReplicaSet replicas) {

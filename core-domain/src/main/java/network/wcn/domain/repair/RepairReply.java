@@ -7,10 +7,23 @@ import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
 /** The reply to a {@link RepairRequest}. A request that returns no data gets the status. */
 public sealed interface RepairReply {
+  /**
+   * Returns whether the database that gave this reply to {@link RepairRequest.GetStatus} may lack
+   * the tombstone of a value that is not old yet. A copy of its shards has a {@link
+   * network.wcn.domain.replica.ReferenceOrigin}. Releases before 0.6.0 cannot be told from the
+   * reference.
+   */
+  default boolean mayLackTombstones(long nowUnixSeconds) {
+    long marginSeconds = (Retention.TOMBSTONE_TTL_SECONDS - Retention.OLD_VALUE_AGE_SECONDS) / 2;
+    return !(this instanceof Status status)
+        || status.forgottenBySeconds() > nowUnixSeconds + marginSeconds;
+  }
+
   /**
    * The state of a database's repairs.
    *
@@ -27,8 +40,9 @@ public sealed interface RepairReply {
       boolean isCallerLeader)
       implements RepairReply {
     /**
-     * Returns whether the database has every write that was acknowledged while it was away. One
-     * that refuses writes may miss more at any moment.
+     * Returns whether the database has fetched the writes that it missed, as far as its peers can
+     * be compared. {@link CatchUp} tells whether that is all. A database that refuses writes may
+     * miss more at any moment.
      */
     public boolean isCaughtUp() {
       return health == DatabaseGc.Health.OK && history.caughtUpGeneration() == generation;
@@ -52,6 +66,11 @@ public sealed interface RepairReply {
       return history.hasGivenUpAnyOf(replicas)
           ? Math.min(forgottenBySeconds, history.completeSeconds(primaryVersion, replicas))
           : 0;
+    }
+
+    /** Returns whether it has fetched all records of a peer in this generation. */
+    boolean hasFetchedFrom(int slot) {
+      return history.peer(slot).generation() == generation && !history.peer(slot).isLegacy();
     }
 
     /** Returns the slots of the peers from which it has not fetched in this generation. */

@@ -20,6 +20,7 @@ public record DroppedShards(ShardSet givenUp, ShardSet incoming) {
           new DroppedShards(givenUp.without(shards), incoming.with(givenUp.and(shards)));
       case CLEARED -> new DroppedShards(givenUp.without(shards), incoming.with(shards));
       case ARRIVED, HELD -> without(shards);
+      case FROM_REFERENCE -> this;
     };
   }
 

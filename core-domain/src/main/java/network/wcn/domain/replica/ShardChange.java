@@ -15,7 +15,11 @@ public record ShardChange(Kind kind, ShardSet shards) {
     /** The migration has copied them. */
     ARRIVED,
     /** The operator holds them in the keyspace in force. */
-    HELD
+    HELD,
+    /**
+     * They are being copied from a source that may lack tombstones; see {@link ReferenceOrigin}.
+     */
+    FROM_REFERENCE
   }
 
   /** Returns whether the database deletes the records of the shards. */

@@ -1,7 +1,8 @@
 package network.wcn.domain.switching;
 
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.record.Retention;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.ReferenceOrigin;
 
 /**
  * How far the copy of a database is. Each phase is one pass over all shards, in their order.
@@ -52,14 +53,8 @@ public record CopyProgress(Phase phase, int nextShard, long savedAtUnixSeconds) 
     return phase == Phase.COMPLETE;
   }
 
-  /**
-   * Returns whether the copy has a tombstone for every deletion that replicas still remember.
-   *
-   * <p>It has none from before it was complete. Until those would be forgotten anyway, it must not
-   * tell a coordinator that it never saw a record: a replica that missed the deletion would win. So
-   * it answers reads as the reference implementation does, without versions and tombstones.
-   */
-  public boolean knowsDeletions(long nowUnixSeconds) {
-    return isComplete() && nowUnixSeconds >= savedAtUnixSeconds + Retention.TOMBSTONE_TTL_SECONDS;
+  /** Returns the origin of a complete copy, which has no tombstones from before it was complete. */
+  public ReferenceOrigin origin() {
+    return ReferenceOrigin.of(ShardSet.ALL, savedAtUnixSeconds);
   }
 }

@@ -166,7 +166,7 @@ public final class MigrationDriver {
     }
     ContractView contract = view.orElseThrow().contract();
     long version = contract.keyspaceVersion();
-    boolean mayBeNewNetwork = CallCounts.mayBeNewNetwork(contract);
+    boolean mayBeNewNetwork = ReferenceCallCounts.mayBeNewNetwork(contract);
     if (advance(nowUnixNanos) == MigrationState.COPYING) {
       for (TransferSchedule.Probe probe : planned().nextProbes(nowUnixNanos)) {
         effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork));

@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
@@ -33,7 +36,10 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * an old value and C lacks it: did C miss the write, or did A miss its deletion? C purges
  * tombstones without A only after giving A up, and only if it has fetched everything since the
  * value became old. So a value needs a full majority of holders if a replica that {@linkplain
- * network.wcn.domain.repair.RepairReply.Status#vouchedSeconds vouches} for its time lacks it.
+ * RepairReply.Status#vouchedSeconds vouches} for its time lacks it.
+ *
+ * <p>A source that may {@linkplain RepairReply#mayLackTombstones lack tombstones} cannot show that
+ * a recent value was deleted. With such a source, the holders of all values are counted.
  *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
  * second holder may have missed the TTL change that made it expire.
@@ -53,6 +59,7 @@ public final class ShardCopy {
   private final int minHolders;
 
   private final Map<Pass, Long> vouchedSeconds;
+  private final boolean mayLackTombstones;
   private final long nowUnixSeconds;
 
   /**
@@ -81,10 +88,37 @@ public final class ShardCopy {
   /**
    * Plans a copy.
    *
-   * @param vouchedSeconds the time up to which the database of each of the {@link #voters} vouches
-   *     for deletes, asked before it is read. Those that are missing vouch for nothing
+   * @param statuses the reply of each of the {@link #reads} to a request for its repair status
+   */
+  public static ShardCopy of(
+      Attempt attempt, Map<Pass, RepairReply> statuses, ClusterView view, long nowUnixSeconds) {
+    Map<Pass, Long> vouched = new HashMap<>();
+    for (Pass voter : voters(attempt)) {
+      if (statuses.get(voter) instanceof RepairReply.Status status) {
+        vouched.put(voter, status.vouchedSeconds(view, attempt.anyShard()));
+      }
+    }
+    boolean mayLackTombstones =
+        statuses.values().stream().anyMatch(status -> status.mayLackTombstones(nowUnixSeconds));
+    return new ShardCopy(attempt, vouched, mayLackTombstones, nowUnixSeconds);
+  }
+
+  /**
+   * Plans a copy from sources that have all their tombstones.
+   *
+   * @param vouchedSeconds the time up to which the database of each pass vouches for deletes. Those
+   *     that are missing vouch for nothing
    */
   public ShardCopy(Attempt attempt, Map<Pass, Long> vouchedSeconds, long nowUnixSeconds) {
+    this(attempt, vouchedSeconds, /* mayLackTombstones= */ false, nowUnixSeconds);
+  }
+
+  ShardCopy(
+      Attempt attempt,
+      Map<Pass, Long> vouchedSeconds,
+      boolean mayLackTombstones,
+      long nowUnixSeconds) {
+    this.mayLackTombstones = mayLackTombstones;
     passes.addAll(reads(attempt));
     this.vouchedSeconds = Map.copyOf(vouchedSeconds);
     this.witnesses = attempt.witnesses();
@@ -98,7 +132,8 @@ public final class ShardCopy {
     }
   }
 
-  private static List<Pass> reads(Attempt attempt) {
+  /** Returns the passes that read a replica. Ask each for its repair status before it is read. */
+  public static List<Pass> reads(Attempt attempt) {
     List<Pass> reads = new ArrayList<>();
     if (attempt.transfer().purpose() == Purpose.STAY) {
       reads.add(new Pass.Vote());
@@ -108,7 +143,7 @@ public final class ShardCopy {
   }
 
   /** Returns the passes that vote on old values; none if fewer than a majority are read. */
-  public static List<Pass> voters(Attempt attempt) {
+  private static List<Pass> voters(Attempt attempt) {
     List<Pass> reads = reads(attempt);
     boolean isMajority = reads.size() - attempt.witnesses().size() >= attempt.transfer().majority();
     return isMajority ? reads : List.of();
@@ -124,6 +159,14 @@ public final class ShardCopy {
    */
   public boolean isPartial() {
     return isPartial;
+  }
+
+  /**
+   * Returns whether a source may lack tombstones. The database has to be told so before the first
+   * pass, with {@link network.wcn.domain.replica.ShardChange.Kind#FROM_REFERENCE}.
+   */
+  public boolean mayLackTombstones() {
+    return mayLackTombstones;
   }
 
   /** Returns whether {@code pass} takes what a database has, even if that is incomplete. */
@@ -146,8 +189,7 @@ public final class ShardCopy {
       return Optional.empty();
     }
     RecordHeader header = record.header();
-    boolean isVotedOn =
-        minHolders > 0 && !isVerified && OldValues.isOldValue(header, nowUnixSeconds);
+    boolean isVotedOn = minHolders > 0 && !isVerified && mayBeDeleted(header);
     return switch (pass) {
       case Pass.Vote _ -> {
         if (isVotedOn) {
@@ -166,6 +208,12 @@ public final class ShardCopy {
               ? Optional.of(OldValues.removal(header, nowUnixSeconds))
               : Optional.empty();
     };
+  }
+
+  private boolean mayBeDeleted(RecordHeader header) {
+    return mayLackTombstones
+        ? header.kind() == PayloadKind.VALUE
+        : OldValues.isOldValue(header, nowUnixSeconds);
   }
 
   /** Notes that {@code pass} has the value. Returns a bit mask of all passes that had it so far. */

@@ -16,6 +16,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.listing.KeyScan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,6 +102,42 @@ class CatchUpTest {
     network.settle();
 
     assertThat(c.gc.status().isCaughtUp()).isTrue();
+  }
+
+  @Test
+  void besideAMajorityThatCannotBeComparedMissedWritesAreUnknown() {
+    List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
+    network.settle();
+    assertThat(catchUpOf(c)).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+
+    b.replies = reply -> reply;
+    network.passDays(1);
+
+    assertThat(catchUpOf(c)).isEqualTo(CatchUp.COMPLETE);
+  }
+
+  @Test
+  void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
+    assertThat(CatchUp.of(new RepairReply.Unsupported(), c.driver.neighbours()))
+        .isEqualTo(CatchUp.UNKNOWN_IN_LEGACY_DATABASE);
+  }
+
+  private static CatchUp catchUpOf(ThreeReplicas.Member member) {
+    return CatchUp.of(member.gc.status(), member.driver.neighbours());
+  }
+
+  @Test
+  void aCopyFromTheReferenceFetchesWritesButNoValueWhoseTombstoneItLacks() {
+    List.of(a, b).forEach(member -> member.origin = ReferenceOrigin.of(ShardSet.ALL, network.now));
+    c.records.put(key(1), network.value());
+    StoredRecord acknowledged = network.value();
+    List.of(b, c).forEach(member -> member.records.put(key(2), acknowledged));
+
+    network.settle();
+
+    assertThat(a.records).containsOnlyKeys(key(2));
+    assertThat(a.gc.status().mayLackTombstones(network.now)).isTrue();
+    assertThat(c.gc.status().mayLackTombstones(network.now)).isFalse();
   }
 
   @Test

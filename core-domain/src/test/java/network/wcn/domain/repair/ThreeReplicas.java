@@ -30,6 +30,7 @@ import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.listing.KeyScan;
 
@@ -98,6 +99,7 @@ final class ThreeReplicas {
     final NavigableMap<RecordKey, StoredRecord> records = new TreeMap<>(RecordOrder.INSTANCE);
     DatabaseGc gc = new DatabaseGc(GcState.lastUsedAt(now), 1);
     DatabaseGc.Health health = DatabaseGc.Health.OK;
+    ReferenceOrigin origin = ReferenceOrigin.NONE;
     RepairDriver driver;
     boolean isUp = true;
     int rowsSent;
@@ -122,6 +124,7 @@ final class ThreeReplicas {
 
     private void runOneSecond() {
       GcCutoff cutoff = gc.tick(++uptime, now, now, health);
+      gc.noteOrigin(origin, now);
       records
           .values()
           .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE);

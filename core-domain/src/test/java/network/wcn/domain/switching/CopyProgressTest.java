@@ -26,10 +26,10 @@ class CopyProgressTest {
 
   @Test
   void aCopyKnowsAllDeletionsADayAfterItWasComplete() {
-    CopyProgress complete = new CopyProgress(Phase.COMPLETE, 65_536, 1_000);
+    CopyProgress complete = new CopyProgress(Phase.COMPLETE, 65_536, 1_200);
 
-    assertFalse(complete.knowsDeletions(1_000 + 86_399));
-    assertTrue(complete.knowsDeletions(1_000 + 86_400));
+    assertTrue(complete.origin().isRecent(1_200 + 86_399));
+    assertFalse(complete.origin().isRecent(1_200 + 86_400));
   }
 
   @Test

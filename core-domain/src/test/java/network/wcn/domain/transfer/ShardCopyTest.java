@@ -13,10 +13,12 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.verified.Owners;
@@ -77,6 +79,31 @@ class ShardCopyTest {
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), others, purpose);
     return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), vouched, NOW);
+  }
+
+  private static boolean isCopiedFromTheReference(int... holders) {
+    List<Integer> sources = List.of(1, 2, 3, 4);
+    ShardTransfer transfer =
+        new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.of(5), sources, Purpose.JOIN);
+    Map<ShardCopy.Pass, RepairReply> statuses = new HashMap<>();
+    sources.forEach(
+        slot -> statuses.put(new ShardCopy.Pass.Copy(slot), new RepairReply.Unsupported()));
+    ShardCopy copy =
+        ShardCopy.of(
+            new Attempt(1, transfer, sources),
+            statuses,
+            ViewFixture.view(ViewFixture.sixOperators()),
+            NOW);
+    assertTrue(copy.mayLackTombstones());
+    return IntStream.of(holders)
+        .mapToObj(slot -> copy.toStore(new ShardCopy.Pass.Copy(slot), KEY, valueAged(HOUR)))
+        .anyMatch(Optional::isPresent);
+  }
+
+  @Test
+  void fromTheReferenceEvenAYoungValueIsNotCopiedIfAMajorityLacksIt() {
+    assertFalse(isCopiedFromTheReference(2));
+    assertTrue(isCopiedFromTheReference(2, 4));
   }
 
   /** Returns the live record that our database ends with. */

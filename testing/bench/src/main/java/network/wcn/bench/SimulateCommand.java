@@ -14,6 +14,7 @@ import network.wcn.simulator.AbsenceSimulation;
 import network.wcn.simulator.ClockSimulation;
 import network.wcn.simulator.CombinedSimulation;
 import network.wcn.simulator.ConditionalSimulation;
+import network.wcn.simulator.MixedSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
 import network.wcn.simulator.Simulation;
@@ -103,6 +104,13 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
               + " clock steps. For a single seed, prints each fault and operation.")
   private boolean hasCombinedFaults;
 
+  @Option(
+      names = "--mixed",
+      description =
+          "Simulate operators that switch from the reference or replace it, with absences. For a"
+              + " single seed, prints each fault and operation.")
+  private boolean isMixed;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
@@ -110,12 +118,18 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     }
     if (Collections.frequency(
             List.of(
-                hasLiar, hasOutages, hasAbsences, isConditional, hasClockJumps, hasCombinedFaults),
+                hasLiar,
+                hasOutages,
+                hasAbsences,
+                isConditional,
+                hasClockJumps,
+                hasCombinedFaults,
+                isMixed),
             true)
         > 1) {
       throw new ParameterException(
           spec.commandLine(),
-          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined");
+          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined or --mixed");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
@@ -127,6 +141,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       output.warnUnused("--conditional", "with --bugs");
       output.warnUnused("--clocks", "with --bugs");
       output.warnUnused("--combined", "with --bugs");
+      output.warnUnused("--mixed", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -139,6 +154,11 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       return seeds == 1
           ? CombinedSimulation.trace(seed, CombinedSimulation.SETTINGS, out::println)
           : CombinedSimulation.run(seed, CombinedSimulation.SETTINGS);
+    }
+    if (isMixed) {
+      return seeds == 1
+          ? MixedSimulation.trace(seed, MixedSimulation.SETTINGS, out::println)
+          : MixedSimulation.run(seed, MixedSimulation.SETTINGS);
     }
     if (isConditional) {
       return ConditionalSimulation.run(seed, SimulationSettings.DEFAULT);
@@ -180,6 +200,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
                 + (hasAbsences ? " --absences" : "")
                 + (hasClockJumps ? " --clocks" : "")
                 + (hasCombinedFaults ? " --combined" : "")
+                + (isMixed ? " --mixed" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

@@ -10,8 +10,8 @@ final class AbsenceBugs {
               "tombstonesArePurgedByTheClock",
               10,
               "RepairHistory",
-              "peer.isLegacy ? TimeoutGc.NO_LIMIT : allowed",
-              "TimeoutGc.NO_LIMIT"),
+              "peer.isLegacy ? LegacyGc.NO_LIMIT : allowed",
+              "LegacyGc.NO_LIMIT"),
           bug(
               "onlyAntiEntropyRepairsMissedWrites",
               2,

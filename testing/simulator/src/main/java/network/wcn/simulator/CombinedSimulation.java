@@ -33,8 +33,11 @@ public final class CombinedSimulation {
   /** A repair that has failed is repeated within an hour, and may have to follow a rebuild. */
   private static final int RECOVERY_HOURS = 4;
 
+  /** How long GC waits before it accepts a downtime. A full disk may need that to free itself. */
+  private static final int GC_CLOCK_HOURS = 13;
+
   /** The wait for the GC clock, a day for the tombstones, and two rounds of full repair. */
-  private static final int GC_HOURS = 13 + 24 + 24;
+  private static final int GC_HOURS = GC_CLOCK_HOURS + 24 + 24;
 
   private final World world;
   private final SplittableRandom random;
@@ -204,12 +207,17 @@ public final class CombinedSimulation {
 
   private void await(Promise promise, Supplier<Optional<String>> problem) {
     long deadline = world.nowNanos() + RECOVERY_HOURS * HOUR_NANOS;
-    for (long wait = 30 * World.SECOND; problem.get().isPresent(); wait *= 2) {
+    if (world.operators.stream().anyMatch(each -> each.database.awaitsGcClockForSpace())) {
+      deadline += GC_CLOCK_HOURS * HOUR_NANOS;
+    }
+    long wait = 30 * World.SECOND;
+    while (problem.get().isPresent()) {
       if (world.nowNanos() > deadline) {
         throw new SimulationException(promise, problem.get().orElseThrow());
       }
       world.wake();
-      rest(Math.min(wait, HOUR_NANOS / 4));
+      rest(wait);
+      wait = Math.min(2 * wait, HOUR_NANOS / 4);
     }
   }
 

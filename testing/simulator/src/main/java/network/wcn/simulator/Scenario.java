@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
+import network.wcn.domain.keyspace.Keyspace;
 
 /**
  * The random conditions of one simulated run: which replicas behave like the reference
@@ -95,6 +97,29 @@ record Scenario(
         replacesMost,
         breaksDisks,
         regions);
+  }
+
+  /**
+   * Returns this scenario with most of the first five operators, and few others, as the reference.
+   */
+  Scenario withMostOfReference(SplittableRandom random, int operators) {
+    Set<Integer> chosen = new TreeSet<>();
+    for (int slot = 0; slot < operators; slot++) {
+      if (slot == 0 || random.nextInt(100) < (slot < Keyspace.MIN_OPERATORS ? 70 : 15)) {
+        chosen.add(slot);
+      }
+    }
+    return new Scenario(
+        chosen,
+        ReadKind.RECORDS,
+        pauseHours,
+        hasEarlyClient,
+        /* losesData= */ false,
+        /* hasWrongClocks= */ false,
+        propagationSeconds,
+        replacesMost,
+        /* breaksDisks= */ false,
+        Optional.empty());
   }
 
   /** Returns whether some replicas can tell one version only. */

@@ -312,8 +312,8 @@ public final class SeededBugs {
           bug(
                   "deletionsByTheReferenceAreOverlooked",
                   83,
-                  "ReplicaState",
-                  "return !exact && record.isEmpty();",
+                  "ReferenceDeletions",
+                  "return !state.exact() && state.record().isEmpty();",
                   "return false;")
               .in(MANY_RECORDS),
           bug(
@@ -526,7 +526,8 @@ public final class SeededBugs {
               AbsenceBugs.ALL,
               ConditionalBugs.ALL,
               ClockBugs.ALL,
-              CombinedBugs.ALL)
+              CombinedBugs.ALL,
+              MixedBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

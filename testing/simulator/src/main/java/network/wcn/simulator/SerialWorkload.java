@@ -1,7 +1,6 @@
 package network.wcn.simulator;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -22,8 +21,8 @@ import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.simulator.RecordModel.State;
 
 /**
- * Simulates clients that take turns, and checks each response against a {@link RecordModel}. They
- * read rarely, because read repair would hide what background repair fails to do.
+ * The clients of a {@link CombinedSimulation}, which take turns. They read rarely, because read
+ * repair would hide what background repair fails to do.
  */
 final class SerialWorkload {
   private static final long DAY_SECONDS = 86_400;
@@ -35,46 +34,35 @@ final class SerialWorkload {
   private final World world;
   private final SplittableRandom random;
   private final FaultPool faults;
-  private final SimulatedClient client;
-  private final List<RecordModel> records = new ArrayList<>();
-  private long answered;
-  private long failed;
+  private final SerialClient client;
 
   SerialWorkload(World world, FaultPool faults) {
     this.world = world;
     this.random = world.splitRandom();
     this.faults = faults;
-    this.client = new SimulatedClient(world, world.clocks.ofProcess());
-    for (int i = 0; i < world.settings.keys(); i++) {
-      records.add(new RecordModel(new RecordKey.Single(Workload.NAMESPACE, Workload.key(i))));
-      for (int field = 0; field < world.settings.fields(); field++) {
-        records.add(
-            new RecordModel(
-                new RecordKey.Field(Workload.NAMESPACE, Workload.key(i), Workload.field(field))));
-      }
-    }
+    this.client = new SerialClient(world);
   }
 
   List<RecordModel> records() {
-    return records;
+    return client.records();
   }
 
   SimulationReport report() {
-    return new SimulationReport(answered, failed, world.directAnswers, world.nowNanos());
+    return client.report();
   }
 
   /** Stores a value in every record. */
   void writeAll() {
-    records.forEach(record -> write(record, newValue(), Optional.empty()));
+    records().forEach(record -> write(record, newValue(), Optional.empty()));
   }
 
   /** Uses a few records or most of them, or deletes most. It stops at the second failure. */
   void work() {
-    long failedBefore = failed;
+    long failedBefore = report().failed();
     boolean deletesMost = random.nextInt(faults.isAnyDiskFull() ? 4 : 8) == 0;
     int usedPercent = random.nextBoolean() ? 20 : 70;
-    for (RecordModel record : records) {
-      if (failed - failedBefore >= 2) {
+    for (RecordModel record : records()) {
+      if (report().failed() - failedBefore >= 2) {
         return;
       }
       if (deletesMost && random.nextInt(4) > 0) {
@@ -129,7 +117,9 @@ final class SerialWorkload {
 
   private State newValue() {
     String padding = random.nextBoolean() ? "" : " ".repeat(LARGE_VALUE_BYTES);
-    return new State(Bytes.utf8("value " + (answered + failed) + padding), newExpiration());
+    return new State(
+        Bytes.utf8("value " + (report().answered() + report().failed()) + padding),
+        newExpiration());
   }
 
   /** Nothing expires under wrong clocks: what reads return then is not specified. */
@@ -144,10 +134,7 @@ final class SerialWorkload {
   private ClientResult write(RecordModel record, State next, Optional<Condition> condition) {
     RecordVersion version = beginWrite(record);
     boolean isDelete = next.equals(RecordModel.ABSENT);
-    Operation.Write write =
-        isDelete
-            ? new Operation.Del(record.key, version)
-            : new Operation.Set(record.key, next.value(), next.expiration(), version);
+    Operation.Write write = SerialClient.writeOf(record, next, version);
     ClientResult result =
         send(
             record,
@@ -168,25 +155,14 @@ final class SerialWorkload {
         && record.wasWrittenBetween(now() - 1, now() + RETRY_SECONDS)) {
       world.pass(RETRY_SECONDS * World.SECOND);
     }
-    record.beginWrite(now());
-    return client.nextVersion(record.key);
+    return client.nextVersion(record);
   }
 
   private ClientResult send(RecordModel record, State next, Operation write) {
     if (mayLoseToFutureVersion(record)) {
       record.mayPrevail();
     }
-    ClientResult result = run(write);
-    boolean isApplied =
-        result instanceof ClientResult.Answered(Answer answer)
-            && !(answer instanceof Answer.Decided(var outcome, var _)
-                && outcome != Answer.Decided.Outcome.APPLIED);
-    if (isApplied) {
-      record.acknowledged(next, now(), world.nowNanos());
-    } else {
-      record.failed(next);
-    }
-    return result;
+    return client.write(record, next, write);
   }
 
   /** The limits that docs/internals/consistency.md states for writes after a clock correction. */
@@ -214,26 +190,7 @@ final class SerialWorkload {
 
   /** Returns the checked answer, or empty if the read has failed. */
   Optional<Answer.Found> read(RecordModel record) {
-    if (run(new Operation.Get(record.key)) instanceof ClientResult.Answered(Answer.Found found)) {
-      record.checkRead(found.record(), now(), world.nowNanos());
-      return Optional.of(found);
-    }
-    return Optional.empty();
-  }
-
-  private ClientResult run(Operation operation) {
-    List<ClientResult> result = new ArrayList<>();
-    client.run(operation, result::add);
-    while (result.isEmpty()) {
-      world.pass(20 * World.MILLI);
-    }
-    if (result.getFirst() instanceof ClientResult.Answered) {
-      answered++;
-    } else {
-      failed++;
-    }
-    world.trace(() -> operation + ": " + result.getFirst());
-    return result.getFirst();
+    return client.read(record);
   }
 
   private long now() {

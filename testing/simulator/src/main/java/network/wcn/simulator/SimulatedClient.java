@@ -45,7 +45,7 @@ final class SimulatedClient {
     boolean knowsAll =
         world.traits.geography().isPresent()
             || world.kind == World.Kind.WITH_OUTAGES
-            || world.kind == World.Kind.COMBINED;
+            || world.kind.isSerial();
     int fewest = knowsAll ? world.operators.size() : 2;
     int few = random.nextInt(fewest, world.operators.size() + 1);
     int first = random.nextInt(world.operators.size());
@@ -81,7 +81,7 @@ final class SimulatedClient {
 
   RecordVersion nextVersion(RecordKey key) {
     // Only there do all clients have the same time as the nodes.
-    return world.kind == World.Kind.WITH_CLOCK_JUMPS || world.kind == World.Kind.COMBINED
+    return world.kind == World.Kind.WITH_CLOCK_JUMPS || world.kind.isSerial()
         ? versions.nextAtNetworkTime(key, unixMicros())
         : versions.next(key, unixMicros());
   }

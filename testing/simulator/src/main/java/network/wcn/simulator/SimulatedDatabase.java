@@ -24,6 +24,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
@@ -39,6 +40,7 @@ import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.verified.SignatureCheck;
 
@@ -54,7 +56,7 @@ final class SimulatedDatabase {
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
   private final World world;
-  final boolean isOfReference;
+  boolean isOfReference;
   final Clocks.Clock clock;
   final SimulatedStore store;
   final SimulatedDisk disk;
@@ -63,6 +65,7 @@ final class SimulatedDatabase {
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private Optional<TransferRecord> transferRecord = Optional.empty();
   private Replica replica = Replica.lacking(MissingShards.NONE);
+  private ReferenceOrigin origin = ReferenceOrigin.NONE;
   private DirectoryIdentity identity;
   private DatabaseInstance instance;
   private boolean up = true;
@@ -76,7 +79,7 @@ final class SimulatedDatabase {
     this.world = world;
     this.isOfReference = isOfReference;
     this.clock = world.clocks.ofProcess();
-    this.store = new SimulatedStore(isOfReference ? ReferenceDatabase::merge : StoredRecord::merge);
+    this.store = new SimulatedStore(this::merge);
     this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
     StorageReads reads =
@@ -85,12 +88,32 @@ final class SimulatedDatabase {
             SMALL_PAGES,
             () -> replica.unreadable(),
             () -> false,
-            _ -> true,
+            this::origin,
             () -> gc.status().forgottenBySeconds());
     this.handler = new ReplicaHandler(reads, () -> replica.missing());
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRun(), identity, new IdentityFile());
     noteStanding();
+  }
+
+  private StoredRecord merge(StoredRecord stored, StoredRecord incoming) {
+    return isOfReference ? ReferenceDatabase.merge(stored, incoming) : stored.merge(incoming);
+  }
+
+  ReferenceOrigin origin() {
+    origin = origin.copiedNoLaterThan(clock.unixSeconds());
+    return origin;
+  }
+
+  /** Replaces a database of the reference by ours, which gets its live records. */
+  void switchFromReference() {
+    sync();
+    compact();
+    long now = clock.unixSeconds();
+    isOfReference = false;
+    origin = new CopyProgress(CopyProgress.Phase.COMPLETE, ShardId.COUNT, now).origin();
+    gc.startInNewDirectory();
+    world.wakeRepairs();
   }
 
   private final class IdentityFile implements DatabaseInstance.Disk {
@@ -125,6 +148,7 @@ final class SimulatedDatabase {
   void reassign(ShardChange change) {
     if (!isOfReference) {
       replica = replica.on(new ReplicaEvent.Reassigned(change, clock.unixMicros()));
+      origin = origin.after(change, clock.unixSeconds());
     }
     if (change.deletesRecords()) {
       forget(key -> change.shards().contains(ShardId.of(key.key())));
@@ -208,6 +232,11 @@ final class SimulatedDatabase {
     return disk.level() == DiskBudget.Level.ALL_WRITES
         ? DatabaseGc.Health.OK
         : DatabaseGc.Health.DISK_FULL;
+  }
+
+  /** Returns whether the disk is full, and GC does not yet remove what expired in a downtime. */
+  boolean awaitsGcClockForSpace() {
+    return disk.level() != DiskBudget.Level.ALL_WRITES && gc.isClockBehind();
   }
 
   boolean hasCopiedSince(long nanos) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.Neighbours;
 import network.wcn.domain.repair.RepairDriver;
@@ -79,12 +80,22 @@ final class SimulatedFullRepair implements RepairSession.Replicas {
       current.onViewConfirmed();
     }
     RepairRequest request = current.checkIn(this::isReachable, node.isClockWrong());
-    if (ask(slot, request) instanceof RepairReply.Status status) {
+    RepairReply reply = ask(slot, request);
+    world.operator(slot).nodes.forEach(each -> each.onCheckIn(reply));
+    if (reply instanceof RepairReply.Status status) {
       current.onStatus(status, node.clock.unixSeconds());
     }
     if (!isWorking) {
       work();
     }
+  }
+
+  /** Returns what the operator's status says about missed writes. */
+  CatchUp catchUp() {
+    return driver
+        .filter(known -> known.neighbours().areCurrent(node.view(), slot))
+        .map(known -> CatchUp.of(node.database().gc.statusReply(), known.neighbours()))
+        .orElse(CatchUp.RUNNING);
   }
 
   private void work() {

@@ -62,6 +62,12 @@ final class SimulatedGc {
     return supportsFullRepair() ? isCaughtUpInView() : database.health() == DatabaseGc.Health.OK;
   }
 
+  /** Returns whether GC still waits before it accepts a downtime or a clock jump. */
+  boolean isClockBehind() {
+    GcCutoff _ = tick();
+    return gc.state().clock().jumpSeconds() > 0;
+  }
+
   /** Does what an operator does who knows that the clock is right. */
   void trustClock() {
     restartWith(gc.state().trusting(world.clocks.unixSeconds()));
@@ -79,11 +85,11 @@ final class SimulatedGc {
     }
     // Clients write other records all the time.
     long newestWriteSeconds = world.clocks.unixSeconds();
-    return gc.tick(
-        (world.nowNanos() - startNanos) / World.SECOND,
-        database.clock.unixSeconds(),
-        newestWriteSeconds,
-        database.health());
+    long now = database.clock.unixSeconds();
+    long uptimeSeconds = (world.nowNanos() - startNanos) / World.SECOND;
+    GcCutoff cutoff = gc.tick(uptimeSeconds, now, newestWriteSeconds, database.health());
+    gc.noteOrigin(database.origin(), now);
+    return cutoff;
   }
 
   void noteCopy() {
@@ -93,6 +99,11 @@ final class SimulatedGc {
   RepairReply.Status status() {
     GcCutoff _ = tick();
     return gc.status();
+  }
+
+  /** Returns the reply to a request for the status, which even an incomplete database gives. */
+  RepairReply statusReply() {
+    return supportsFullRepair() ? status() : new RepairReply.Unsupported();
   }
 
   /** Leases are measured in {@code checkIns}, because an idle simulation makes few of them. */

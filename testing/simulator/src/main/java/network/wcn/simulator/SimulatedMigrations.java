@@ -19,6 +19,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.FirstWrites;
@@ -252,7 +253,7 @@ final class SimulatedMigrations {
   private final class Copy {
     private final MigrationEffect.Copy effect;
     private final Attempt attempt;
-    private final Map<ShardCopy.Pass, Long> vouched;
+    private final Map<ShardCopy.Pass, RepairReply> statuses;
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
     private boolean isStored = true;
@@ -260,8 +261,15 @@ final class SimulatedMigrations {
     Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
       this.attempt = effect.attempt();
-      this.vouched = vouchedSeconds(attempt);
-      this.copy = new ShardCopy(attempt, vouched, node.clock.unixSeconds());
+      this.statuses = statusesOf(attempt);
+      long now = node.clock.unixSeconds();
+      this.copy =
+          node.database().gc.supportsFullRepair()
+              ? ShardCopy.of(attempt, statuses, node.view(), now)
+              : new ShardCopy(attempt, Map.of(), now);
+      if (copy.mayLackTombstones()) {
+        reportReferenceOrigin(attempt.shards());
+      }
       this.passes = copy.passes().iterator();
     }
 
@@ -270,13 +278,12 @@ final class SimulatedMigrations {
         later(100, () -> read(passes.next()));
       } else if (isStored) {
         world.trace(() ->
-            "operator %d has copied %s from %s%s, vouched %s"
+            "operator %d has copied %s from %s%s"
                 .formatted(
                     node.slot,
                     attempt.anyShard(),
                     attempt.sources(),
-                    attempt.isPartial() ? " (partial)" : "",
-                    vouched));
+                    attempt.isPartial() ? " (partial)" : ""));
         driver.copied(effect);
       } else {
         driver.copyPostponed(effect);
@@ -285,7 +292,7 @@ final class SimulatedMigrations {
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
-      boolean wasSilent = ShardCopy.voters(attempt).contains(pass) && !vouched.containsKey(pass);
+      boolean wasSilent = ShardCopy.reads(attempt).contains(pass) && !statuses.containsKey(pass);
       if (pass instanceof ShardCopy.Pass.Copy) {
         Optional<Refusal> refusal =
             wasSilent
@@ -328,20 +335,21 @@ final class SimulatedMigrations {
     }
   }
 
-  /** Asks the replicas that vote in a copy, and leaves out those that do not answer. */
-  private Map<ShardCopy.Pass, Long> vouchedSeconds(Attempt attempt) {
-    Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
-    for (ShardCopy.Pass voter : ShardCopy.voters(attempt)) {
-      int slot = voter.source().orElse(node.slot);
+  /** Asks the replicas that a copy reads, and leaves out those that do not answer. */
+  private Map<ShardCopy.Pass, RepairReply> statusesOf(Attempt attempt) {
+    Map<ShardCopy.Pass, RepairReply> statuses = new HashMap<>();
+    for (ShardCopy.Pass read : ShardCopy.reads(attempt)) {
+      int slot = read.source().orElse(node.slot);
       Optional<SimulatedNode> asked = slot == node.slot ? Optional.of(node) : nodeOf(slot);
       asked
           .filter(SimulatedNode::mayUseDatabase)
-          .map(
-              other -> other.database().gc.status().vouchedSeconds(node.view(), attempt.anyShard()))
-          .map(seconds -> node.database().gc.supportsFullRepair() ? seconds : 0)
-          .ifPresent(seconds -> vouched.put(voter, seconds));
+          .ifPresent(other -> statuses.put(read, other.database().gc.statusReply()));
     }
-    return vouched;
+    return statuses;
+  }
+
+  private void reportReferenceOrigin(ShardSet shards) {
+    node.database().reassign(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
   }
 
   /** Returns why an operator does not let us have some shards, if so. */

@@ -20,6 +20,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.ViewSuccession;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replication.ReplicaReply;
@@ -50,6 +51,7 @@ final class SimulatedNode {
   private final Optional<SimulatedMigrations> migrations;
   private SimulatedRoutes routes;
   private SimulatedRepairs repairs = new SimulatedRepairs();
+  private SimulatedHints hints;
   private SimulatedDatabase database;
   private SimulatedAdmission admission;
   private boolean isUpgraded;
@@ -77,6 +79,7 @@ final class SimulatedNode {
     this.slot = slot;
     this.peer = SimulatedChain.peer(slot, number);
     this.database = operator.database;
+    this.hints = new SimulatedHints(world);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
     this.clock = world.clocks.ofProcess();
     ClusterViewReader reader = world.chain.reader();
@@ -191,6 +194,7 @@ final class SimulatedNode {
     if (up) {
       up = false;
       repairs = new SimulatedRepairs();
+      hints = new SimulatedHints(world);
       routes.close();
       routes = new SimulatedRoutes(world, Optional.of(this));
       claims.ifPresent(SimulatedClaims::end);
@@ -399,8 +403,18 @@ final class SimulatedNode {
               answer.accept(StorageResponse.of(DatabaseInstance.OTHER_RUN));
             }
           });
-    } else if (database.isKnownDown()) {
+      return;
+    }
+    hints.missed(request);
+    if (database.isKnownDown()) {
       answer.accept(StorageResponse.of(Refusal.network("the database is not reachable")));
+    }
+  }
+
+  /** Takes the database's reply to a check-in of this operator. */
+  void onCheckIn(RepairReply reply) {
+    if (up && mayUseDatabase()) {
+      hints.onCheckIn(reply, write -> askDatabase(write, _ -> {}));
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.repair.CatchUp;
 
 /** The simulated network of one run: its processes, links, clocks and contract. */
 final class World {
@@ -68,12 +69,18 @@ final class World {
     WITH_ABSENCES(AbsenceSimulation.class),
     WITH_CLOCK_JUMPS(ClockSimulation.class),
     CONDITIONAL(ConditionalSimulation.class),
-    COMBINED(CombinedSimulation.class);
+    COMBINED(CombinedSimulation.class),
+    MIXED(MixedSimulation.class);
 
     final Class<?> simulation;
 
     Kind(Class<?> simulation) {
       this.simulation = simulation;
+    }
+
+    /** Returns whether clients take turns, and most of the time nothing happens. */
+    boolean isSerial() {
+      return this == COMBINED || this == MIXED;
     }
   }
 
@@ -100,6 +107,7 @@ final class World {
                   ? drawn.withOurReplicas(
                       Optional.of(Geography.draw(random.split(), settings.operators())))
                   : drawn;
+          case MIXED -> drawn.withMostOfReference(random.split(), settings.operators());
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_CLOCK_JUMPS ->
               drawn.withOurReplicas(
@@ -111,7 +119,7 @@ final class World {
             ? Optional.of(new LyingOperator(this, random.split()))
             : Optional.empty();
     this.maxTtl =
-        kind == Kind.CONDITIONAL && (traits.isMixed() || seed % 4 == 3)
+        kind == Kind.MIXED || (kind == Kind.CONDITIONAL && (traits.isMixed() || seed % 4 == 3))
             ? TimeToLive.MAX
             : TimeToLive.UNLIMITED;
     this.endsWithMistake =
@@ -123,7 +131,7 @@ final class World {
       operators.add(new SimulatedOperator(this, slot));
     }
     nodes().forEach(SimulatedNode::sampleClocks);
-    if (kind == Kind.WITH_ABSENCES || kind == Kind.COMBINED || seed % 2 != 0) {
+    if (kind == Kind.WITH_ABSENCES || kind.isSerial() || seed % 2 != 0) {
       for (int slot = 0; slot < settings.operators(); slot++) {
         repairs.add(new SimulatedFullRepair(this, slot));
       }
@@ -132,6 +140,11 @@ final class World {
 
   boolean hasFullRepair() {
     return !repairs.isEmpty();
+  }
+
+  /** Returns what an operator's status says about missed writes. */
+  CatchUp catchUpOf(int slot) {
+    return repairs.get(slot).catchUp();
   }
 
   /** Tells the nodes that run full repair that something may have changed. */
@@ -151,7 +164,7 @@ final class World {
    * simulate if the pauses did not grow while nothing happens.
    */
   long stretch(long pauseNanos) {
-    return kind == Kind.COMBINED
+    return kind.isSerial()
         ? Math.max(Math.min(pauseNanos, 10 * SECOND) / 2, (nowNanos() - wokenNanos) / 2)
         : pauseNanos;
   }

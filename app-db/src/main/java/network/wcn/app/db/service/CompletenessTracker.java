@@ -6,6 +6,7 @@ import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.OriginFile;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.Replica;
@@ -32,6 +33,7 @@ final class CompletenessTracker implements FillListener, ShardDrops {
   private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final MissingShardsFile file;
+  private final OriginFile origin;
   private final Runnable onCopy;
   private final Readiness readiness;
   private final Ticker ticker;
@@ -41,8 +43,14 @@ final class CompletenessTracker implements FillListener, ShardDrops {
   /** What the latest report of a node left missing. */
   private MissingShards reported = MissingShards.NONE;
 
-  CompletenessTracker(MissingShardsFile file, Runnable onCopy, Readiness readiness, Ticker ticker) {
+  CompletenessTracker(
+      MissingShardsFile file,
+      OriginFile origin,
+      Runnable onCopy,
+      Readiness readiness,
+      Ticker ticker) {
     this.file = file;
+    this.origin = origin;
     this.onCopy = onCopy;
     this.readiness = readiness;
     this.ticker = ticker;
@@ -68,6 +76,8 @@ final class CompletenessTracker implements FillListener, ShardDrops {
 
   @Override
   public void referenceTransferEnded() {
+    // Such a node says neither which shard it has copied, nor from whom.
+    origin.note(new ShardChange(ShardChange.Kind.FROM_REFERENCE, ShardSet.ALL));
     file.noteReferenceTransfer();
   }
 
@@ -78,6 +88,7 @@ final class CompletenessTracker implements FillListener, ShardDrops {
 
   @Override
   public void note(ShardChange change) {
+    origin.note(change);
     file.reassign(change);
   }
 

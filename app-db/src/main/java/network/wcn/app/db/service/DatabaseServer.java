@@ -31,6 +31,7 @@ import network.wcn.app.db.damage.SelfRepair;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.DiskSpace;
+import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
@@ -64,7 +65,7 @@ public final class DatabaseServer {
   private final Provider<RpcTransport> transports;
   private final PrometheusMetrics metrics;
   private final WallClock clock;
-  private final EngineGcTime retention;
+  private final EngineGcTime gcTime;
   private final Ticker ticker;
   private volatile Optional<DiskSpace> space = Optional.empty();
 
@@ -75,14 +76,14 @@ public final class DatabaseServer {
       Provider<RpcTransport> transports,
       PrometheusMetrics metrics,
       WallClock clock,
-      EngineGcTime retention,
+      EngineGcTime gcTime,
       Ticker ticker) {
     this.settings = settings;
     this.engine = engine;
     this.transports = transports;
     this.metrics = metrics;
     this.clock = clock;
-    this.retention = retention;
+    this.gcTime = gcTime;
     this.ticker = ticker;
   }
 
@@ -124,18 +125,22 @@ public final class DatabaseServer {
     RestorableStore store = openStore(repair::open);
     lifecycle.onClose("store", store);
     space = Optional.of(store.space());
+    OriginFile origin = new OriginFile(settings.storage().directory(), clock);
+    metrics.gauge("wcn_db_shards_from_reference", origin::recentShardCount);
     GcService gc =
-        new GcService(settings.storage().directory(), store, retention, readiness, clock, ticker);
+        new GcService(
+            settings.storage().directory(), store, origin::get, gcTime, readiness, clock, ticker);
     gc.tick();
     gc.exportTo(metrics);
     lifecycle.onClose("store watch", watch);
     InstanceGuard guard = guard(store, readiness);
     CompletenessTracker fill =
-        new CompletenessTracker(store.missing(), gc::noteCopy, readiness, ticker);
+        new CompletenessTracker(store.missing(), origin, gc::noteCopy, readiness, ticker);
     watch.start(store);
     fill.show();
     watch.alsoRun(fill::show);
     watch.alsoRun(guard::show);
+    watch.alsoRun(origin::tick);
     watch.alsoRun(gc::tick);
     watchForDamage(store, repair, lifecycle);
     ReaderThreads readers =
@@ -148,13 +153,7 @@ public final class DatabaseServer {
     lifecycle.closing("usage scan", accounting).start();
     GroupCommitter committer =
         new GroupCommitter(
-            store,
-            accounting::apply,
-            watch.diskLevelOf(store),
-            bounds(),
-            retention,
-            ticker,
-            metrics);
+            store, accounting::apply, watch.diskLevelOf(store), bounds(), gcTime, ticker, metrics);
     lifecycle.onClose("committer", committer);
     areResponsive.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
@@ -164,7 +163,7 @@ public final class DatabaseServer {
 
     RpcTransport transport = transports.get();
     lifecycle.onClose("transport", transport);
-    LiveSwitch live = liveSwitch(store, committer, transport);
+    LiveSwitch live = liveSwitch(store, committer, transport, origin);
     lifecycle.onClose(
         "switch",
         new SwitchService(live, settings.storage().directory(), readiness, metrics, clock));
@@ -180,7 +179,7 @@ public final class DatabaseServer {
                     PageLimits.DEFAULT,
                     () -> store.missing().replica().unreadable(),
                     () -> false,
-                    live::knowsDeletions,
+                    origin::get,
                     () -> gc.state().forgottenBySeconds()),
                 store.missing()::forRead),
             readers,
@@ -196,13 +195,7 @@ public final class DatabaseServer {
             ticker,
             DatabaseService.metricsIn(metrics));
     RepairRequests repairs =
-        new RepairRequests(
-            storage,
-            store,
-            gc,
-            committer,
-            signatures,
-            () -> live.route().isEmpty() && live.knowsDeletions(clock.unixSeconds()));
+        new RepairRequests(storage, store, gc, committer, signatures, live::isUnderWay);
     lifecycle.onClose("repairs", repairs);
     GuardedService guarded = new GuardedService(repairs, guard);
     lifecycle.onClose("claims", guarded);
@@ -235,12 +228,13 @@ public final class DatabaseServer {
   }
 
   private LiveSwitch liveSwitch(
-      RestorableStore store, GroupCommitter committer, RpcTransport transport) {
+      RestorableStore store, GroupCommitter committer, RpcTransport transport, OriginFile origin) {
     Path directory = settings.storage().directory();
     return new LiveSwitch(
         directory,
         new LocalDatabase(store, directory, records -> committer.submitAll(records).join()),
         address -> new RemoteDatabase(transport, address, clock, ticker),
+        origin::add,
         LiveSwitch.Settings.of(DatabaseService.TIME_LIMIT),
         clock);
   }

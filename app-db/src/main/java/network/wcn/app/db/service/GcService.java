@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.GcFile;
@@ -17,6 +18,7 @@ import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -40,6 +42,7 @@ final class GcService {
 
   private final Path directory;
   private final RestorableStore store;
+  private final Supplier<ReferenceOrigin> origin;
   private final EngineGcTime engineClock;
   private final Readiness readiness;
   private final WallClock clock;
@@ -55,12 +58,14 @@ final class GcService {
   GcService(
       Path directory,
       RestorableStore store,
+      Supplier<ReferenceOrigin> origin,
       EngineGcTime engineClock,
       Readiness readiness,
       WallClock clock,
       Ticker ticker) {
     this.directory = directory;
     this.store = store;
+    this.origin = origin;
     this.engineClock = engineClock;
     this.readiness = readiness;
     this.clock = clock;
@@ -101,8 +106,10 @@ final class GcService {
 
   @CanIgnoreReturnValue
   private synchronized GcCutoff advance() {
-    return gc.tick(
-        uptimeSeconds(), clock.unixSeconds(), engineClock.newestWriteSeconds(), health());
+    long now = clock.unixSeconds();
+    GcCutoff cutoff = gc.tick(uptimeSeconds(), now, engineClock.newestWriteSeconds(), health());
+    gc.noteOrigin(origin.get(), now);
+    return cutoff;
   }
 
   DatabaseGc.Health health() {
@@ -127,6 +134,7 @@ final class GcService {
   }
 
   synchronized RepairReply.Status status() {
+    gc.noteOrigin(origin.get(), clock.unixSeconds());
     return gc.status();
   }
 

@@ -52,7 +52,7 @@ final class GroupCommitter implements AutoCloseable {
   private final Function<List<Merge>, List<MergeResult>> writer;
   private final Supplier<DiskBudget.Level> diskLevel;
   private final Bounds bounds;
-  private final EngineGcTime retention;
+  private final EngineGcTime gcTime;
   private final Ticker ticker;
   private final Metrics.Summary batchSizes;
   private final Metrics.Counter overruns;
@@ -113,9 +113,8 @@ final class GroupCommitter implements AutoCloseable {
 
   /** Starts the committer of {@code store}; no other code may apply merges to it. */
   GroupCommitter(
-      RecordStore store, Bounds bounds, EngineGcTime retention, Ticker ticker, Metrics metrics) {
-    this(
-        store, store::apply, () -> DiskBudget.Level.ALL_WRITES, bounds, retention, ticker, metrics);
+      RecordStore store, Bounds bounds, EngineGcTime gcTime, Ticker ticker, Metrics metrics) {
+    this(store, store::apply, () -> DiskBudget.Level.ALL_WRITES, bounds, gcTime, ticker, metrics);
   }
 
   /** Starts a committer that applies its batches to {@code store} through {@code writer}. */
@@ -124,14 +123,14 @@ final class GroupCommitter implements AutoCloseable {
       Function<List<Merge>, List<MergeResult>> writer,
       Supplier<DiskBudget.Level> diskLevel,
       Bounds bounds,
-      EngineGcTime retention,
+      EngineGcTime gcTime,
       Ticker ticker,
       Metrics metrics) {
     this.store = store;
     this.writer = writer;
     this.diskLevel = diskLevel;
     this.bounds = bounds;
-    this.retention = retention;
+    this.gcTime = gcTime;
     this.ticker = ticker;
     this.batchSizes = metrics.summary("wcn_db_commit_batch_merges");
     this.overruns = metrics.counter("rocksdb_batch_write_queue_overrun");
@@ -399,7 +398,7 @@ final class GroupCommitter implements AutoCloseable {
 
   /** Refused writes count too, so that expired values are freed on a full disk. */
   private void confirmClock(StoredRecord incoming) {
-    retention.confirm(incoming.header().version());
+    gcTime.confirm(incoming.header().version());
   }
 
   private void apply(List<Merge> merges, List<Pending> callers, DiskBudget.Level level) {

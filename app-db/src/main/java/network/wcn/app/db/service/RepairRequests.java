@@ -50,29 +50,27 @@ final class RepairRequests implements RpcService, AutoCloseable {
   private final GcService gc;
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
-  private final BooleanSupplier hasAllTombstones;
+  private final BooleanSupplier isSwitching;
   private final RepairScan scan = new RepairScan(this::walk, RepairScan.PAGE_RECORDS);
 
   /** Nodes pass on one request of each operator at a time, which bounds the queue. */
   private final ExecutorService threads =
       Executors.newFixedThreadPool(THREADS, Thread.ofPlatform().name("repair").daemon().factory());
 
-  /**
-   * {@code hasAllTombstones} is false during a switch from or to the reference, and a day after it.
-   */
+  /** {@code isSwitching} is true during a switch from or to the reference. */
   RepairRequests(
       RpcService storage,
       RestorableStore store,
       GcService gc,
       GroupCommitter committer,
       SignatureGuard signatures,
-      BooleanSupplier hasAllTombstones) {
+      BooleanSupplier isSwitching) {
     this.storage = storage;
     this.store = store;
     this.gc = gc;
     this.committer = committer;
     this.signatures = signatures;
-    this.hasAllTombstones = hasAllTombstones;
+    this.isSwitching = isSwitching;
   }
 
   @Override
@@ -99,7 +97,7 @@ final class RepairRequests implements RpcService, AutoCloseable {
   public void serve(InboundCall call) {
     if (!call.method().equals(StorageMethod.REPAIR_DATABASE)) {
       storage.serve(call);
-    } else if (hasAllTombstones.getAsBoolean()) {
+    } else if (!isSwitching.getAsBoolean()) {
       serve(call, RepairCodec.decodeRequest(call.request()));
     } else {
       gc.noteCopy();

@@ -1,5 +1,6 @@
 package network.wcn.app.db.switching;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -7,8 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.app.base.limit.TransferPace;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.switching.SwitchState;
 import network.wcn.domain.switching.SwitchState.Direction;
@@ -31,13 +34,13 @@ public final class LiveSwitch implements AutoCloseable {
   private final Path directory;
   private final LocalDatabase ours;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
+  private final Consumer<ReferenceOrigin> onImport;
   private final Settings settings;
   private final WallClock clock;
 
   /** Replaced at every change, so a copy knows by it whether it is still wanted. */
   private volatile @Nullable Session session;
 
-  private volatile Optional<CopyProgress> imported = Optional.empty();
   private volatile DatabaseCopy.@Nullable Status progress;
   private volatile CompletableFuture<Void> copyEnded = CompletableFuture.completedFuture(null);
 
@@ -71,16 +74,22 @@ public final class LiveSwitch implements AutoCloseable {
     }
   }
 
-  /** Prepares to switch {@code ours}, which is in {@code directory}; call {@link #resume} next. */
+  /**
+   * Prepares to switch {@code ours}, which is in {@code directory}; call {@link #resume} next.
+   *
+   * @param onImport is told of a complete import before that serves reads
+   */
   public LiveSwitch(
       Path directory,
       LocalDatabase ours,
       Function<DatabaseAddress, RemoteDatabase> dialer,
+      Consumer<ReferenceOrigin> onImport,
       Settings settings,
       WallClock clock) {
     this.directory = directory;
     this.ours = ours;
     this.dialer = dialer;
+    this.onImport = onImport;
     this.settings = settings;
     this.clock = clock;
   }
@@ -103,9 +112,9 @@ public final class LiveSwitch implements AutoCloseable {
 
   /** Goes on with the switch that the directory is in, if there is one. */
   public synchronized void resume() {
-    imported = ours.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
+    boolean isImported = reportImport();
     Optional<SwitchFile> saved = SwitchFile.in(directory);
-    if (saved.isPresent() && saved.get().isImport() && imported.isPresent()) {
+    if (saved.isPresent() && saved.get().isImport() && isImported) {
       SwitchFile.removeFrom(directory);
     } else if (saved.isPresent()) {
       Session resumed = adopt(saved.get(), dialer.apply(saved.get().reference()));
@@ -121,10 +130,18 @@ public final class LiveSwitch implements AutoCloseable {
     return now == null ? Optional.empty() : Optional.of(now.route());
   }
 
-  /** Returns {@link CopyProgress#knowsDeletions}, or true if the records were not imported. */
-  public boolean knowsDeletions(long nowUnixSeconds) {
-    Optional<CopyProgress> copy = imported;
-    return copy.isEmpty() || copy.get().knowsDeletions(nowUnixSeconds);
+  /** Returns whether another database takes part in serving the operator's records. */
+  public boolean isUnderWay() {
+    return route().filter(route -> !route.state().isOver()).isPresent();
+  }
+
+  /** Returns whether an import is complete. */
+  @CanIgnoreReturnValue
+  private boolean reportImport() {
+    Optional<CopyProgress> imported =
+        ours.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
+    imported.map(CopyProgress::origin).ifPresent(onImport);
+    return imported.isPresent();
   }
 
   /** Carries out a request, which may wait for the other database, and tells what came of it. */
@@ -313,7 +330,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (complete.isImport()) {
       // The checkpoint decides: after a crash behind it, the next start does the rest.
       copy.markComplete();
-      imported = ours.checkpoint().map(Checkpoint::progress);
+      reportImport();
       adopt(complete, copying.reference());
       copying.reference().close();
       SwitchFile.removeFrom(directory);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
@@ -120,6 +121,40 @@ class SelfRepairTest {
       }
     }
     assertEquals(database.written, database.stored());
+  }
+
+  /** Saves a history with four peers, of which so many run the reference. */
+  private void saveReferencePeers(int count) {
+    SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>();
+    IntStream.rangeClosed(1, 4)
+        .forEach(slot -> peers.put(slot, new RepairHistory.Peer(1, 1, 1, 0, slot <= count)));
+    RepairHistory history = new RepairHistory(0, false, peers, 1, 1, 0);
+    GcFile.save(directory, new GcState(GcClock.at(1), 1, 1, Optional.of(history)));
+  }
+
+  @Test
+  void besideTwoReferenceOperatorsADamagedDatabaseKeepsServingItsIntactRecords()
+      throws IOException {
+    DamagedDatabase database = new DamagedDatabase(directory, "lmdb");
+    database.writeAndDamage();
+    try (SelfRepair repair = repairOf(database);
+        RestorableStore store = repair.open();
+        Scrubber scrubber = new Scrubber(store, database.settings, metrics)) {
+      scrubber.scrub();
+      witness(0, 0, 0);
+      for (int knownReferencePeers : List.of(0, 2)) {
+        saveReferencePeers(knownReferencePeers);
+        repair.check(store);
+        assertThat(readiness.notes().get("repair")).contains("a rebuild could not finish");
+        assertEquals(0, store.missing().count());
+      }
+
+      witness(0, 0, 0, 0);
+      saveReferencePeers(1);
+      repair.check(store);
+
+      assertEquals(ShardId.COUNT, store.missing().count(), "three sources are enough");
+    }
   }
 
   @Test

@@ -30,6 +30,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
@@ -72,6 +73,7 @@ class GcServiceTest {
           new GcService(
               directory,
               store,
+              () -> ReferenceOrigin.NONE,
               engineClock,
               new Readiness(),
               clock,

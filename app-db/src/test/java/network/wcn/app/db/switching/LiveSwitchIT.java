@@ -30,6 +30,7 @@ import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.SwitchState.Phase;
 import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
@@ -57,6 +58,7 @@ class LiveSwitchIT {
   @TempDir private Path directory;
   private RestorableStore store;
   private LiveSwitch live;
+  private volatile ReferenceOrigin origin = ReferenceOrigin.NONE;
 
   @BeforeEach
   void openStore() {
@@ -73,6 +75,7 @@ class LiveSwitchIT {
             directory,
             new LocalDatabase(store, directory),
             address -> new RemoteDatabase(transport, address, WallClock.system(), Ticker.system()),
+            imported -> origin = imported,
             new LiveSwitch.Settings(8_192, Duration.ofMillis(1), Duration.ZERO),
             WallClock.system());
     started.resume();
@@ -141,7 +144,8 @@ class LiveSwitchIT {
     assertTrue(copy().orThrow().has(Phase.COMPLETE));
     assertEquals(reference.records(), liveOfOurs());
     assertEquals(0, store.missing().count());
-    assertFalse(live.knowsDeletions(WallClock.system().unixSeconds()));
+    assertTrue(origin.isRecent(WallClock.system().unixSeconds()));
+    assertFalse(live.isUnderWay(), "it takes part in full repair without a restart");
   }
 
   @Test

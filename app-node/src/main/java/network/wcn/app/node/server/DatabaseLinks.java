@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import javax.inject.Inject;
 import javax.inject.Singleton;
+import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.instance.DatabaseGate;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.app.node.service.repair.HintedHandoff;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.port.rpc.LinkSettings;
@@ -31,15 +34,23 @@ final class DatabaseLinks {
   private final DatabaseGate gate;
   private final RpcLink unguarded;
   private final OperatorLink operations;
+  private final HintedHandoff hints;
   private final RpcLink bulk;
 
   @Inject
-  DatabaseLinks(NodeSettings settings, RpcTransport transport, Ticker ticker) {
+  DatabaseLinks(
+      NodeSettings settings, RpcTransport transport, Ticker ticker, PrometheusMetrics metrics) {
     this.ticker = ticker;
     this.gate = new DatabaseGate(ticker);
     this.unguarded = transport.dialPerThread(settings.database().primary(Api.DATABASE), OPERATIONS);
-    this.operations =
-        new OperatorLink(List.of(gate.guardOperations(unguarded)), CALL_TIMEOUT, ticker);
+    List<RpcLink> guarded = List.of(gate.guardOperations(unguarded));
+    this.hints =
+        new HintedHandoff(
+            new OperatorLink(guarded, CALL_TIMEOUT, ticker),
+            MemoryBudget.ofProcess().hintBytes(),
+            ticker,
+            metrics);
+    this.operations = new OperatorLink(guarded, CALL_TIMEOUT, hints, ticker);
     this.bulk =
         gate.guard(transport.dial(settings.database().secondary(Api.DATABASE), ClusterLinks.BULK));
   }
@@ -51,6 +62,10 @@ final class DatabaseLinks {
 
   OperatorLink operations() {
     return operations;
+  }
+
+  HintedHandoff hints() {
+    return hints;
   }
 
   RpcLink bulk() {

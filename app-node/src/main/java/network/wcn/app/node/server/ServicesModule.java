@@ -197,6 +197,7 @@ final class ServicesModule {
             replicas,
             database.bulk(),
             coordinator::startRepair,
+            database.hints()::onCheckIn,
             migration::viewEvidence,
             clockCheck,
             clock,

@@ -83,7 +83,7 @@ final class ConditionalCoordination extends Coordination {
   private record Surveying(BallotRound votes, int wake) implements State {}
 
   /** The replicas that have promised hold different records. */
-  private record Reading(MergedRecordRead read) implements State {}
+  private record Reading(MergedRecordRead read, ReferenceReplies inexact) implements State {}
 
   /** {@code uncommitted} is the proposal's write, or empty if a quorum already has it. */
   private record Accepting(BallotRound votes, Answer answer, Optional<StoredRecord> uncommitted)
@@ -223,7 +223,8 @@ final class ConditionalCoordination extends Coordination {
           onPromised(votes);
         }
       }
-      case Reading(MergedRecordRead read) -> read.onReply(call, unlessInexact(reply));
+      case Reading(var read, var inexact) ->
+          read.onReply(call, inexact.check(call.replica(), reply));
       case Accepting accepting -> {
         if (isGranted(accepting.votes, call, reply)) {
           commit(accepting);
@@ -304,19 +305,6 @@ final class ConditionalCoordination extends Coordination {
         promises.granted().keySet());
   }
 
-  /**
-   * Rejects replies of the reference implementation. It does not report tombstones, and a new write
-   * must exceed their versions.
-   */
-  private static ReplicaReply unlessInexact(ReplicaReply reply) {
-    return reply
-                instanceof
-                ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Found _, var metadata))
-            && metadata.isEmpty()
-        ? new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN)
-        : reply;
-  }
-
   private void surveyIfNeeded(BallotRound votes) {
     boolean isNeeded =
         request.isPresent()
@@ -354,17 +342,18 @@ final class ConditionalCoordination extends Coordination {
       propose(log, digests, promises);
       return;
     }
+    ReferenceReplies inexact = new ReferenceReplies(promises.granted());
     MergedRecordRead read =
         new MergedRecordRead(
             write.recordKey(),
             calls,
-            record ->
-                propose(
-                    log,
-                    List.of(needsValue ? record : record.map(DecisionLog::digestOf)),
-                    promises),
+            record -> {
+              Optional<StoredRecord> found =
+                  needsValue ? record : record.map(DecisionLog::digestOf);
+              propose(log, List.of(inexact.withHiddenDeletes(found, now)), promises);
+            },
             this::refuse);
-    state = new Reading(read);
+    state = new Reading(read, inexact);
     read.begin();
   }
 

@@ -39,7 +39,9 @@ final class MapReadCoordination extends Coordination {
     COMPARING,
     /** A {@link PageReconciliation} runs. */
     RECONCILING,
-    /** A {@link FieldVote} or a {@link PlainCount} begins anew, and answers the client. */
+    /**
+     * A {@link ReferenceFieldVote} or a {@link ReferenceCount} begins anew, and answers the client.
+     */
     PLAIN,
     /** The client has its answer; slower replicas may still show that they lag. */
     ANSWERED,
@@ -61,8 +63,8 @@ final class MapReadCoordination extends Coordination {
   private List<MapEntry> entries = List.of();
 
   private @Nullable PageReconciliation reconciliation;
-  private @Nullable FieldVote plainPage;
-  private @Nullable PlainCount plainCount;
+  private @Nullable ReferenceFieldVote plainPage;
+  private @Nullable ReferenceCount plainCount;
   private @Nullable DelayedMapRepair delayedRepair;
 
   MapReadCoordination(Operation.MapRead read, CoordinationContext context) {
@@ -207,11 +209,11 @@ final class MapReadCoordination extends Coordination {
     }
     switch (read) {
       case Operation.HScan scan -> {
-        plainPage = new FieldVote(scan, context.plan().order(), calls);
+        plainPage = new ReferenceFieldVote(scan, context.plan().order(), calls);
         plainPage.begin();
       }
       case Operation.HCard hcard -> {
-        plainCount = new PlainCount(hcard, context.plan().order(), calls);
+        plainCount = new ReferenceCount(hcard, context.plan().order(), calls);
         plainCount.begin();
       }
     }

@@ -112,7 +112,7 @@ final class MergedRecordRead {
    */
   private boolean resolve() {
     Optional<ReplicaState.Resolution> resolution =
-        ValueVote.settle(states, context.quorum().primary())
+        ReferenceValueVote.settle(states, context.quorum().primary())
             .flatMap(settled -> paused.resolve(settled, context.quorum()));
     resolution.ifPresent(decided -> {
       merged = decided.record();

@@ -57,7 +57,7 @@ final class PageReconciliation {
     COMPLETE,
     /** Stopped without a result. What was repaired stays so. */
     TOO_COSTLY,
-    /** Only a {@link FieldVote} can help. */
+    /** Only a {@link ReferenceFieldVote} can help. */
     NO_METADATA,
     /** {@link PageReconciliation#refusal} says why. */
     FAILED

@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.OldValues;
@@ -104,9 +103,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * <p>Normally the newest version wins. The exception is an old value: one written so long ago
    * that tombstone GC may have removed the evidence of its deletion. It is kept only if the
    * replicas that may lack it are too few to have acknowledged a deletion. If a majority has
-   * nothing under the key, the value was deleted or never acknowledged, and is removed. The
-   * reference implementation never reports tombstones, so for its replicas this rule also applies
-   * to recent values.
+   * nothing under the key, the value was deleted or never acknowledged, and is removed. {@link
+   * ReferenceDeletions} applies this rule to recent values too, where replicas hide tombstones.
    *
    * <p>Example: replicas A to E; {@code v} is a live value, {@code x} a later tombstone, {@code -}
    * nothing, {@code r} nothing on a replica of the reference implementation, and {@code ?} has not
@@ -146,7 +144,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
             : ofAll;
     if (!isOldValue(newest, forgottenBy)) {
       if (newest.isPresent() && newest.get().isLive(nowUnixSeconds)) {
-        return resolveYoungValue(newest.get(), heard, quorum);
+        return ReferenceDeletions.resolve(newest.get(), heard, quorum);
       }
       return newest.isPresent()
               && mayLiveElsewhere(newest.get().header(), states, replicas.size(), nowUnixSeconds)
@@ -170,72 +168,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     return mayLack < majority ? Optional.of(new Resolution(newest)) : Optional.empty();
   }
 
-  /**
-   * Resolves a live value that is recent enough for any tombstone to still exist. The reference
-   * implementation does not report tombstones, so each of its replicas that lacks the value may
-   * have deleted it. If they are a majority the value is absent. It is not removed: its write may
-   * still be in flight.
-   *
-   * <p>While a shard moves, the old set decides first, since a joining replica may still hold a
-   * value from before its deletion. The new set matters too, because a node that knows that the
-   * migration has ended writes only there:
-   *
-   * <ul>
-   *   <li>If the old set finds no deletion, the read waits while the new set may still show one. A
-   *       new majority that has nothing does not prove a deletion: its joining replicas may not
-   *       have copied the value.
-   *   <li>If the old set finds the value absent, it still counts if a new majority holds it.
-   * </ul>
-   */
-  private static Optional<Resolution> resolveYoungValue(
-      StoredRecord value, Map<Integer, ReplicaState> heard, Quorum quorum) {
-    if (isDeletionUndecided(quorum.primary(), heard)) {
-      return Optional.empty();
-    }
-    Optional<Resolution> present = Optional.of(new Resolution(Optional.of(value)));
-    MajorityQuorum newSet = quorum.majorities().getLast();
-    if (count(quorum.primary(), heard, ReplicaState::mayHideDeletion)
-        < quorum.primary().required()) {
-      return isDeletionUndecided(newSet, heard) ? Optional.empty() : present;
-    }
-    if (count(newSet, heard, state -> state.hasPayloadOf(value)) >= newSet.required()) {
-      return present;
-    }
-    return count(newSet, heard, state -> !state.hasPayloadOf(value)) >= newSet.required()
-        ? Optional.of(new Resolution(Optional.empty()))
-        : Optional.empty();
-  }
-
-  /** Returns whether the outstanding replies determine if a majority may have deleted the value. */
-  private static boolean isDeletionUndecided(MajorityQuorum set, Map<Integer, ReplicaState> heard) {
-    int uncertain = count(set, heard, ReplicaState::mayHideDeletion);
-    int unheard = set.replicas().size() - count(set, heard, _ -> true);
-    return uncertain > 0 && uncertain < set.required() && uncertain + unheard >= set.required();
-  }
-
-  /** Returns how many replicas of {@code set} have answered with such a state. */
-  private static int count(
-      MajorityQuorum set, Map<Integer, ReplicaState> heard, Predicate<ReplicaState> such) {
-    int count = 0;
-    for (int replica : set.replicas()) {
-      ReplicaState state = heard.get(replica);
-      count += state != null && such.test(state) ? 1 : 0;
-    }
-    return count;
-  }
-
   boolean isLive(long nowUnixSeconds) {
     return record.isPresent() && record.get().isLive(nowUnixSeconds);
-  }
-
-  private boolean mayHideDeletion() {
-    return !exact && record.isEmpty();
-  }
-
-  private boolean hasPayloadOf(StoredRecord value) {
-    return record.isPresent()
-        && record.get().header().kind() == PayloadKind.VALUE
-        && record.get().payload().equals(value.payload());
   }
 
   /**

@@ -3,7 +3,6 @@ package network.wcn.domain.replication.reads;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
@@ -22,6 +21,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -34,9 +34,8 @@ import network.wcn.domain.replication.StorageResponse;
  * @param missing shards of which the database may have lost acknowledged writes: it refuses to read
  *     them
  * @param isOverdue whether the caller has given up, so that no large map is read to its end
- * @param knowsDeletions whether at that second the database has the tombstones of all deletions
- *     that it acknowledged. If not, it answers as the reference does, whose "nothing" may hide one;
- *     only of a live record with a newer expiration it still tells both versions
+ * @param origin the shards in which the database answers as the reference does, without tombstones.
+ *     Only of a live record with a newer expiration it still tells both versions
  * @param forgottenBy the Unix time up to which GC may have purged tombstones; it never decreases
  */
 public record StorageReads(
@@ -44,22 +43,23 @@ public record StorageReads(
     PageLimits limits,
     Supplier<MissingShards> missing,
     BooleanSupplier isOverdue,
-    LongPredicate knowsDeletions,
+    Supplier<ReferenceOrigin> origin,
     LongSupplier forgottenBy) {
   /**
-   * Makes the reads of a database that was not imported, and keeps no tombstone longer than a day.
+   * Makes the reads of a database that has all its tombstones, and keeps no tombstone longer than a
+   * day.
    */
   public StorageReads(
       RecordReader records,
       PageLimits limits,
       Supplier<MissingShards> missing,
       BooleanSupplier isOverdue) {
-    this(records, limits, missing, isOverdue, _ -> true, () -> Long.MAX_VALUE);
+    this(records, limits, missing, isOverdue, () -> ReferenceOrigin.NONE, () -> Long.MAX_VALUE);
   }
 
   /** Returns the same for one call, with another reader of the same database. */
   public StorageReads from(RecordReader other, BooleanSupplier isCallOverdue) {
-    return new StorageReads(other, limits, missing, isCallOverdue, knowsDeletions, forgottenBy);
+    return new StorageReads(other, limits, missing, isCallOverdue, origin, forgottenBy);
   }
 
   /**
@@ -85,7 +85,7 @@ public record StorageReads(
     }
     long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixSeconds);
     Optional<RequestTrailer.Read> granted =
-        knowsDeletions.test(now) || hasTwoVersions(read, now) ? asked : Optional.empty();
+        !mayLackTombstones(read, now) || hasTwoVersions(read, now) ? asked : Optional.empty();
     boolean wantsRetained = granted.isPresent() && granted.get().scope() == Scope.RETAINED;
     if (!wantsRetained) {
       return answer(read, granted, now, now);
@@ -112,6 +112,11 @@ public record StorageReads(
       case Operation.HScan hscan when scope == Scope.COUNT -> countOn(hscan, now);
       case Operation.HScan hscan -> page(hscan, granted, now, forgottenBy);
     };
+  }
+
+  private boolean mayLackTombstones(Operation.Read read, long nowUnixSeconds) {
+    ReferenceOrigin copied = origin.get();
+    return copied.isRecent(nowUnixSeconds) && copied.shards().contains(ShardId.of(read.key()));
   }
 
   /** Under the one version of a plain answer, such a value would look newer than it is. */

@@ -143,6 +143,47 @@ class ConditionalCoordinationTest {
     assertEquals(Failures.ofEarlierReplicas("a conditional write"), replicas.refusalOf(take(2)));
   }
 
+  private void switchThreeOperators() {
+    replicas.switchedToday.addAll(List.of(0, 1, 2));
+    replicas.ofEarlierRelease.addAll(List.of(3, 4));
+  }
+
+  @Test
+  void aKeyThatWasDeletedBetweenTwoSwitchesCanBeCreatedAboveItsTombstone() {
+    switchThreeOperators();
+    replicas.store(LOCK, StoredRecord.tombstone(new RecordVersion(MICROS + 50)), 0);
+
+    assertEquals(
+        new Answer.Decided(Outcome.APPLIED, new RecordVersion(MICROS + 51)),
+        replicas.answerOf(take(1)));
+  }
+
+  @Test
+  void aValueWhoseDeleteOneSwitchedReplicaHasMissedCountsAsAbsent() {
+    switchThreeOperators();
+    replicas.store(LOCK, value("stale", 0), 0);
+
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+  }
+
+  @Test
+  void theReferenceConfirmsAValueThatTwoSwitchedReplicasHaveMissed() {
+    switchThreeOperators();
+    replicas.store(LOCK, value("held", 0), 0, 3, 4);
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(1));
+  }
+
+  @Test
+  void aValueThatOnlyTheReferenceShowsIsNotSpreadByACompareAndSet() {
+    switchThreeOperators();
+    replicas.store(LOCK, value("held", 1), 1, 2, 4);
+    replicas.store(LOCK, value("stale", 2), 3);
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(9));
+    assertEquals(value("held", 1), replicas.stores.get(1).get(LOCK));
+  }
+
   @Test
   void aBallotFromASlowClockIsRaisedWithoutAPause() {
     assertEquals(Outcome.APPLIED, outcomeOf(9));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
@@ -19,6 +20,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -92,7 +94,7 @@ class HiddenDeletionTest {
             PageLimits.DEFAULT,
             () -> MissingShards.NONE,
             () -> false,
-            _ -> false,
+            () -> ReferenceOrigin.of(ShardSet.ALL, NOW),
             () -> Long.MAX_VALUE);
     List<Operation.Read> reads =
         List.of(

@@ -60,13 +60,13 @@ class PagesTest {
 
   @Test
   void aPageOfTheReferenceLeadsForward() {
-    assertFalse(PlainPages.isSound(page(false, "a"), Optional.of(Bytes.utf8("a"))));
-    assertFalse(PlainPages.isSound(page(true), Optional.empty()));
+    assertFalse(ReferencePages.isSound(page(false, "a"), Optional.of(Bytes.utf8("a"))));
+    assertFalse(ReferencePages.isSound(page(true), Optional.empty()));
   }
 
   @Test
   void ofValuesOfOneVersionTheMostFrequentWinsOnceAllPagesHaveCome() {
-    PlainPages pages = new PlainPages(Optional.empty(), 3);
+    ReferencePages pages = new ReferencePages(Optional.empty(), 3);
     Stream.of("x", "y", "y")
         .forEach(text -> pages.add(new MapPage(List.of(entry("a", text)), false)));
 
@@ -76,7 +76,7 @@ class PagesTest {
 
   @Test
   void furtherPagesHelpOnlyIfOneEndedBeforeTheUndecidedField() {
-    PlainPages pages = new PlainPages(Optional.empty(), 2);
+    ReferencePages pages = new ReferencePages(Optional.empty(), 2);
     pages.add(page(false, "a", "b"));
     assertFalse(pages.needsNextPages());
 

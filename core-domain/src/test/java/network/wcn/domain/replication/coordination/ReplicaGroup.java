@@ -17,6 +17,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -29,6 +30,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
@@ -271,7 +273,10 @@ public final class ReplicaGroup {
                       limits,
                       () -> MissingShards.NONE,
                       () -> false,
-                      _ -> !imported.contains(ask.replica()),
+                      () ->
+                          imported.contains(ask.replica())
+                              ? ReferenceOrigin.of(ShardSet.ALL, NOW)
+                              : ReferenceOrigin.NONE,
                       () -> pauses.getOrDefault(ask.replica(), Long.MAX_VALUE))
                   .answer(read, trailerOf(ask), NOW);
           case Operation.Write _ when full.contains(ask.replica()) ->

@@ -78,7 +78,7 @@ class ReplicaStateTest {
     Map<Integer, ReplicaState> heard =
         Map.of(0, ofReference("a"), 1, ofReference("b"), 2, ofReference("c"), 3, ofReference("d"));
 
-    assertEquals(Optional.of(heard), ValueVote.settle(heard, FIVE));
+    assertEquals(Optional.of(heard), ReferenceValueVote.settle(heard, FIVE));
   }
 
   @Test

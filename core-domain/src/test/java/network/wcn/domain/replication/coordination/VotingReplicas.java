@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Answer;
@@ -31,6 +32,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaMessages;
@@ -63,6 +65,7 @@ final class VotingReplicas implements RepairBudget {
           .toList();
   final Set<Integer> incomplete = new HashSet<>();
   final Set<Integer> ofEarlierRelease = new HashSet<>();
+  final Set<Integer> switchedToday = new HashSet<>();
   final Set<Integer> silent = new HashSet<>();
   final Map<Integer, DiskBudget.Level> diskLevels = new HashMap<>();
   final List<Duration> pauses = new ArrayList<>();
@@ -175,7 +178,12 @@ final class VotingReplicas implements RepairBudget {
         new Reader(stores.get(replica)),
         PageLimits.DEFAULT,
         () -> incomplete.contains(replica) ? MissingShards.all(1) : MissingShards.NONE,
-        () -> false);
+        () -> false,
+        () ->
+            switchedToday.contains(replica)
+                ? ReferenceOrigin.of(ShardSet.ALL, NOW)
+                : ReferenceOrigin.NONE,
+        () -> Long.MAX_VALUE);
   }
 
   private record Reader(Map<RecordKey, StoredRecord> store) implements RecordReader {

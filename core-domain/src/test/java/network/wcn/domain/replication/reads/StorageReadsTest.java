@@ -16,6 +16,8 @@ import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
@@ -29,6 +31,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaMetadata.OfDigest;
 import network.wcn.domain.replication.ReplicaMetadata.OfPage;
@@ -63,7 +66,7 @@ class StorageReadsTest {
   private PageLimits limits = PageLimits.DEFAULT;
   private MissingShards missing = MissingShards.NONE;
   private boolean isOverdue;
-  private boolean knowsDeletions = true;
+  private ReferenceOrigin origin = ReferenceOrigin.NONE;
   private LongSupplier forgottenBy = () -> NOW;
 
   private final class Records implements RecordReader {
@@ -106,7 +109,7 @@ class StorageReadsTest {
 
   private StorageResponse answer(Operation.Read read, Optional<RequestTrailer.Read> asked) {
     return new StorageReads(
-            new Records(), limits, () -> missing, () -> false, _ -> knowsDeletions, forgottenBy)
+            new Records(), limits, () -> missing, () -> false, () -> origin, forgottenBy)
         .from(new Records(), () -> isOverdue)
         .answer(read, asked, NOW);
   }
@@ -285,8 +288,18 @@ class StorageReadsTest {
   }
 
   @Test
+  void aCopyFromTheReferenceAffectsOnlyItsOwnShards() {
+    ShardId own = ShardId.of(GET.key());
+    store(LIVE);
+
+    origin = ReferenceOrigin.of(ShardSet.ALL.filter(shard -> !shard.equals(own)), NOW);
+
+    assertTrue(ask(GET, Detail.FULL, Scope.ALL).metadata().isPresent());
+  }
+
+  @Test
   void aDatabaseThatMayLackDeletionsTellsVersionsOnlyOfALiveRecordThatHasTwo() {
-    knowsDeletions = false;
+    origin = ReferenceOrigin.of(ShardSet.ALL, NOW);
     store(LIVE);
     assertEquals(Optional.empty(), ask(GET, Detail.FULL, Scope.ALL).metadata());
 

@@ -111,7 +111,8 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
       return;
     }
     ReplicaCall<RpcLink> machine = ReplicaCall.ofCoordinator(this, slot, deadline.tickNanos());
-    new RunningCall(machine, replica.get().id(), method, request, listener, ticker).begin();
+    OperatorLink.Listener first = operator(slot).interceptor().intercept(method, request, listener);
+    new RunningCall(machine, replica.get().id(), method, request, first, ticker).begin();
   }
 
   /** Looks for a forwarder to each operator that is not connected, so one is known when idle. */

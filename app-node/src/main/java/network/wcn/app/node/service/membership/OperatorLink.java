@@ -28,6 +28,7 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
 
   private final List<RpcLink> links;
   private final Duration timeout;
+  private final Interceptor interceptor;
   private final Ticker ticker;
   private final ReadLatency readLatency = new ReadLatency();
 
@@ -39,6 +40,13 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
    *     time
    */
   public OperatorLink(List<RpcLink> links, Duration timeout, Ticker ticker) {
+    this(links, timeout, (_, _, caller) -> caller, ticker);
+  }
+
+  /** Makes a link whose calls pass {@code interceptor}. */
+  public OperatorLink(
+      List<RpcLink> links, Duration timeout, Interceptor interceptor, Ticker ticker) {
+    this.interceptor = interceptor;
     this.links = List.copyOf(links);
     this.timeout = timeout;
     this.ticker = ticker;
@@ -50,6 +58,18 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
     void answered(Bytes response);
 
     void failed(ReplicaReply.Reason reason);
+  }
+
+  /** Sees the result of each call to an operator before its caller does. */
+  @FunctionalInterface
+  public interface Interceptor {
+    /** Returns the listener to use in place of {@code caller}. */
+    Listener intercept(RpcMethod method, Bytes request, Listener caller);
+  }
+
+  /** Returns what has to see the calls to this operator that take another route. */
+  public Interceptor interceptor() {
+    return interceptor;
   }
 
   @Override
@@ -100,7 +120,8 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
   /** Calls any node; the call is not forwarded. Never blocks. */
   public void call(RpcMethod method, Bytes request, Deadline deadline, Listener listener) {
     ReplicaCall<RpcLink> machine = ReplicaCall.withoutForwarding(this, deadline.tickNanos());
-    new RunningCall(machine, null, method, request, listener, ticker).begin();
+    Listener first = interceptor.intercept(method, request, listener);
+    new RunningCall(machine, null, method, request, first, ticker).begin();
   }
 
   /** Returns the connected node whose turn it is, if there is one. */

@@ -134,9 +134,7 @@ public final class ManualRepair {
                   status.history().peers().values().stream()
                       .anyMatch(RepairHistory.Peer::isLegacy));
       case RepairReply.Failed(String reason) -> Optional.of(Printable.line(reason));
-      default ->
-          Optional.of(
-              "it runs the reference or a release before 0.6.0, or was switched from the reference less than a day ago");
+      default -> Optional.of("it runs the reference or a release before 0.6.0, or is in a switch");
     };
   }
 

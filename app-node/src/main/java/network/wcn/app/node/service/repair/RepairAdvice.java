@@ -20,14 +20,17 @@ public record RepairAdvice(JsonNode repair) {
   /** The member of a node's page {@code /status}. */
   public static final String MEMBER = "repair";
 
+  static final String LEGACY = "legacy";
   static final String OVERDUE = "holds_up_gc";
   static final String GIVEN_UP = "given_up";
+  static final String LEGACY_PEERS = "legacy_peers";
+  static final String LEGACY_DATABASE = "legacy_database";
 
   public static RepairAdvice of(JsonNode statusPage) {
     return new RepairAdvice(statusPage.path(MEMBER));
   }
 
-  /** Returns the progress, unless the database has caught up. */
+  /** Returns the progress while the database is catching up. */
   public Optional<String> catchUp() {
     if (repair.path("caught_up").asBoolean(true)) {
       return Optional.empty();
@@ -44,6 +47,29 @@ public record RepairAdvice(JsonNode repair) {
             repair.path("compared_records").asLong(),
             repair.path("fetched_records").asLong(),
             problems));
+  }
+
+  /** Returns why it cannot be known whether the database has missed writes, if so. */
+  public Optional<String> whyUnknown() {
+    String servers = "the reference or a release before 0.6.0";
+    return Optional.ofNullable(repair.path("unknown_reason").textValue())
+        .map(reason ->
+            "it is unknown whether writes were missed, because "
+                + switch (reason) {
+                  case LEGACY_DATABASE ->
+                      "the database runs %s, or is in a switch".formatted(servers);
+                  case LEGACY_PEERS ->
+                      "too few replicas can be compared: these run %s: %s"
+                          .formatted(servers, legacyPeerNames());
+                  default -> Printable.line(reason);
+                });
+  }
+
+  private String legacyPeerNames() {
+    return peers()
+        .filter(peer -> peer.path("state").asText().equals(LEGACY))
+        .map(RepairAdvice::nameOf)
+        .collect(Collectors.joining(", "));
   }
 
   /** Returns the replicas that hold up tombstone GC or were given up, and what to do about each. */
@@ -75,9 +101,11 @@ public record RepairAdvice(JsonNode repair) {
     if (!repair.isMissingNode()) {
       checkup.recommend(
           prefix + "redundancy",
-          catchUp().isEmpty(),
-          catchUp().orElse("no missed writes to catch up on"),
-          "do not stop another replica until this one has caught up");
+          catchUp().or(this::whyUnknown).isEmpty(),
+          catchUp().or(this::whyUnknown).orElse("no missed writes to catch up on"),
+          whyUnknown().isPresent()
+              ? "keep a node running while the database restarts; see docs/deploy/mixed-networks.md#missed-writes"
+              : "do not stop another replica until this one has caught up");
       laggards().forEach(advice -> checkup.recommend(prefix + "tombstone GC", false, advice, ""));
     }
   }

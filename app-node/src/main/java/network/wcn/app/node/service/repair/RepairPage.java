@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import network.wcn.app.node.service.Timer;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairReply;
@@ -36,7 +38,18 @@ public final class RepairPage {
 
   /** Registers the gauges. A peer gets its series once it has been overdue. */
   public void export(Metrics metrics, Timer timer) {
-    metrics.gauge("wcn_node_caught_up", () -> service.isCaughtUp() ? 1 : 0);
+    metrics.gauge(
+        "wcn_node_caught_up",
+        () -> isCaughtUp(service.catchUp()).map(isSo -> isSo ? 1.0 : 0.0).orElse(Double.NaN));
+    for (CatchUp state : CatchUp.values()) {
+      unknownReason(state)
+          .ifPresent(reason ->
+              metrics.gauge(
+                  "wcn_node_catch_up_unknown",
+                  () -> service.catchUp() == state ? 1 : 0,
+                  "reason",
+                  reason));
+    }
     metrics.gauge("wcn_node_gc_held_bytes", () -> (double) heldBytes());
     timer.every(
         POLL_INTERVAL,
@@ -57,6 +70,20 @@ public final class RepairPage {
                 }));
   }
 
+  private static Optional<Boolean> isCaughtUp(CatchUp state) {
+    return unknownReason(state).isPresent()
+        ? Optional.empty()
+        : Optional.of(state == CatchUp.COMPLETE);
+  }
+
+  private static Optional<String> unknownReason(CatchUp state) {
+    return switch (state) {
+      case COMPLETE, RUNNING -> Optional.empty();
+      case UNKNOWN_BESIDE_LEGACY_PEERS -> Optional.of(RepairAdvice.LEGACY_PEERS);
+      case UNKNOWN_IN_LEGACY_DATABASE -> Optional.of(RepairAdvice.LEGACY_DATABASE);
+    };
+  }
+
   private int missedRounds(int slot) {
     RepairHistory.Peer peer = peers().get(slot);
     return peer == null ? 0 : peer.missedRounds();
@@ -74,10 +101,12 @@ public final class RepairPage {
   public ObjectNode json() {
     RepairProgress progress =
         service.status().map(RepairReply.Status::progress).orElse(RepairProgress.NONE);
+    CatchUp state = service.catchUp();
     ObjectNode page =
         JsonNodeFactory.instance
             .objectNode()
-            .put("caught_up", service.isCaughtUp())
+            .put("caught_up", isCaughtUp(state).orElse(null))
+            .put("unknown_reason", unknownReason(state).orElse(null))
             .put("compared_records", progress.compared())
             .put("fetched_records", progress.fetched())
             .put("held_bytes", heldBytes());
@@ -100,6 +129,6 @@ public final class RepairPage {
     if (peer.isOverdue()) {
       return RepairAdvice.OVERDUE;
     }
-    return peer.isLegacy() ? "legacy" : "ok";
+    return peer.isLegacy() ? RepairAdvice.LEGACY : "ok";
   }
 }

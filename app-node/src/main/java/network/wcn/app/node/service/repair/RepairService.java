@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.node.service.membership.ClockCheck;
@@ -17,6 +18,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.Neighbours;
 import network.wcn.domain.repair.RepairDriver;
@@ -43,6 +45,7 @@ public final class RepairService implements AutoCloseable {
   private final OperatorLinks replicas;
   private final RpcLink database;
   private final Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead;
+  private final Consumer<RepairReply> onReply;
   private final Supplier<ViewEvidence> viewEvidence;
   private final ClockCheck clockCheck;
   private final WallClock clock;
@@ -59,12 +62,18 @@ public final class RepairService implements AutoCloseable {
   private volatile RepairReply latest = new RepairReply.Failed("the node is starting");
   private volatile long latestNanos;
 
-  /** {@code quorumRead} starts a read that repairs the record on all replicas. */
+  /**
+   * Makes a service that has not started.
+   *
+   * @param quorumRead starts a read that repairs the record on all replicas
+   * @param onReply gets the database's reply to each check-in
+   */
   public RepairService(
       ViewSource views,
       OperatorLinks replicas,
       RpcLink database,
       Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead,
+      Consumer<RepairReply> onReply,
       Supplier<ViewEvidence> viewEvidence,
       ClockCheck clockCheck,
       WallClock clock,
@@ -74,6 +83,7 @@ public final class RepairService implements AutoCloseable {
     this.replicas = replicas;
     this.database = database;
     this.quorumRead = quorumRead;
+    this.onReply = onReply;
     this.viewEvidence = viewEvidence;
     this.clockCheck = clockCheck;
     this.clock = clock;
@@ -128,12 +138,14 @@ public final class RepairService implements AutoCloseable {
       }
       if (!status.isCaughtUp()) {
         LockSupport.unpark(worker);
-      } else if (!isCaughtUp()) {
+      } else if (CatchUp.of(status, current.neighbours()) == CatchUp.COMPLETE
+          && catchUp() != CatchUp.COMPLETE) {
         log.atInfo()
             .addKeyValue("fetched_records", status.progress().fetched())
             .log("The database has caught up with the other replicas");
       }
     }
+    onReply.accept(reply);
     latest = reply;
     latestNanos = ticker.nanos();
     return reply instanceof RepairReply.Unsupported || !isConfirmed
@@ -197,13 +209,19 @@ public final class RepairService implements AutoCloseable {
         : Optional.empty();
   }
 
-  /** Also true if there is nobody to catch up with, or the database does not support it. */
-  boolean isCaughtUp() {
+  /** Returns whether the database has all writes; it does if the operator shares no shards. */
+  CatchUp catchUp() {
     Keyspace keyspace = views.view().primary();
-    return latest instanceof RepairReply.Unsupported
-        || keyspace.replicaCount() == 1
-        || replicas.ownSlot().stream().noneMatch(keyspace.members()::contains)
-        || status().filter(RepairReply.Status::isCaughtUp).isPresent();
+    if (keyspace.replicaCount() == 1
+        || replicas.ownSlot().stream().noneMatch(keyspace.members()::contains)) {
+      return CatchUp.COMPLETE;
+    }
+    RepairReply reply = latest;
+    boolean isOutdated = reply instanceof RepairReply.Status && status().isEmpty();
+    return driver
+        .filter(_ -> !isOutdated)
+        .map(current -> CatchUp.of(reply, current.neighbours()))
+        .orElse(CatchUp.RUNNING);
   }
 
   /** Returns what keeps this node from repairing with a peer, if it knows. */

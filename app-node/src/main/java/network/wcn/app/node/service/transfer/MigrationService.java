@@ -32,11 +32,11 @@ import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;
-import network.wcn.domain.transfer.CallCounts;
 import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.MigrationStatus;
+import network.wcn.domain.transfer.ReferenceCallCounts;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.ViewEvidence;
@@ -177,7 +177,13 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     if (copier.isEmpty()) {
       copier =
           Optional.of(
-              new ShardCopier(linksToSources(), parts.database, pace, parts.streams, ticker));
+              new ShardCopier(
+                  linksToSources(),
+                  parts.database,
+                  pace,
+                  parts.streams,
+                  parts.adapters.clock(),
+                  ticker));
       copier.get().follow(newest.orElseThrow());
       copyingSinceNanos = ticker.nanos();
       progressLoggedNanos = copyingSinceNanos;
@@ -297,7 +303,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     prober.start(
         probe,
         view.keyspaceVersion(),
-        CallCounts.mayBeNewNetwork(view),
+        ReferenceCallCounts.mayBeNewNetwork(view),
         finding -> firstWrites.probed(probe, finding),
         miss -> firstWrites.probeMissed(probe, miss.why(), miss.kind(), now()));
   }
@@ -306,12 +312,11 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     TransferSchedule.Attempt wanted = effect.attempt();
     ShardCopier open = copier();
     ClusterView view = newest.orElseThrow();
-    long nowUnixSeconds = parts.adapters.clock().unixSeconds();
     threads.start(
         "pull-" + wanted.id(),
         () -> {
           try {
-            Optional<ShardCopier.Failure> failure = open.copy(effect, view, nowUnixSeconds);
+            Optional<ShardCopier.Failure> failure = open.copy(effect, view);
             return () -> ended(effect, failure);
           } catch (TransferException e) {
             return () -> {

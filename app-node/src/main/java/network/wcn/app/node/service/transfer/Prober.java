@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.transfer.CallCounts;
+import network.wcn.domain.transfer.ReferenceCallCounts;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 
@@ -45,7 +45,7 @@ final class Prober {
             return () -> found.accept(holdsData ? Finding.HOLDS_DATA : Finding.EMPTY);
           } catch (ShardReader.MissedException e) {
             Optional<Finding> counted =
-                CallCounts.mayReplace(mayBeNewNetwork, e.miss().kind())
+                ReferenceCallCounts.mayReplace(mayBeNewNetwork, e.miss().kind())
                     ? writeCounts.ask(nodes)
                     : Optional.empty();
             return () -> counted.ifPresentOrElse(found, () -> missed.accept(e.miss()));

@@ -16,8 +16,8 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
 /**
- * Asks the replicas of a copy or backup up to which time they vouch for deletes. A reply is used
- * for a minute. Thread-safe.
+ * Asks the replicas of a copy or backup what they know about deletes. A reply is used for a minute.
+ * Thread-safe.
  */
 final class RepairStatuses {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);

@@ -22,14 +22,17 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
 import network.wcn.wire.storage.DataItem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +58,7 @@ final class ShardCopier implements AutoCloseable {
   private final LongAdder records = new LongAdder();
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
+  private final WallClock clock;
   private final RepairStatuses statuses;
 
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
@@ -68,11 +72,13 @@ final class ShardCopier implements AutoCloseable {
       RpcLink database,
       TransferPace pace,
       TransferTimeouts watch,
+      WallClock clock,
       Ticker ticker) {
     this.sources = sources;
     this.database = database;
     this.pace = pace;
     this.watch = watch;
+    this.clock = clock;
     this.ticker = ticker;
     this.statuses = new RepairStatuses(ticker);
   }
@@ -98,8 +104,14 @@ final class ShardCopier implements AutoCloseable {
   boolean holdsAny(int operator, ShardSet shards, long keyspaceVersion) throws MissedException {
     RpcLink node = anyNodeOf(operator);
     try {
-      return new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, watch, ticker)
-          .holdsAny(shards);
+      boolean holdsAny =
+          new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, watch, ticker)
+              .holdsAny(shards);
+      // An empty source counts as copied.
+      if (!holdsAny && statuses.ask(node).mayLackTombstones(clock.unixSeconds())) {
+        reportReferenceOrigin(shards);
+      }
+      return holdsAny;
     } catch (MissedException e) {
       boolean hasNothing =
           e.miss().kind() == LACKS_THEM
@@ -124,21 +136,34 @@ final class ShardCopier implements AutoCloseable {
    *
    * @throws TransferException if our own database fails, or has no space for all records
    */
-  Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view, long nowUnixSeconds) {
+  Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view) {
     Attempt attempt = effect.attempt();
-    Map<Pass, Long> vouched = new HashMap<>();
-    for (Pass voter : ShardCopy.voters(attempt)) {
+    Map<Pass, RepairReply> replies = new HashMap<>();
+    for (Pass read : ShardCopy.reads(attempt)) {
       try {
-        RepairReply status = statuses.ask(linkOf(voter));
-        vouched.put(voter, RepairStatuses.vouchedSeconds(status, view, attempt.anyShard()));
+        replies.put(read, statuses.ask(linkOf(read)));
       } catch (MissedException e) {
-        return failureOf(voter, e.miss());
+        return failureOf(read, e.miss());
       }
     }
-    return copy(
-        attempt.shards(),
-        new ShardCopy(attempt, vouched, nowUnixSeconds),
-        effect.keyspaceVersion());
+    ShardCopy copy = ShardCopy.of(attempt, replies, view, clock.unixSeconds());
+    if (copy.mayLackTombstones()) {
+      try {
+        reportReferenceOrigin(attempt.shards());
+      } catch (MissedException e) {
+        throw new TransferException(e.miss().why(), e);
+      }
+    }
+    return copy(attempt.shards(), copy, effect.keyspaceVersion());
+  }
+
+  private void reportReferenceOrigin(ShardSet shards) throws MissedException {
+    try {
+      new OwnShards(database, ticker)
+          .tell(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
+    } catch (LinkException _) {
+      throw new MissedException("the operator's own database does not answer", FAILED);
+    }
   }
 
   /** All passes run even if the disk is full, because the later ones may free space. */

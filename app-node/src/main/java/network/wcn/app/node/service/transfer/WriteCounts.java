@@ -9,12 +9,12 @@ import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.membership.NodeEndpoint;
-import network.wcn.domain.transfer.CallCounts;
+import network.wcn.domain.transfer.ReferenceCallCounts;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.MetricsJson;
 
-/** Reads the {@link CallCounts} of another operator's database from its metrics. */
+/** Reads the {@link ReferenceCallCounts} of another operator's database from its metrics. */
 final class WriteCounts {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final String CALLS = "futures_created_count";
@@ -41,9 +41,9 @@ final class WriteCounts {
     PrometheusText metrics = new PrometheusText(text);
     double total = metrics.values(CALLS, "future_name", "wcn_rpc_server_inbound_rpc").sum();
     Map<RpcMethod, Long> writes = new HashMap<>();
-    for (RpcMethod write : CallCounts.WRITES) {
+    for (RpcMethod write : ReferenceCallCounts.WRITES) {
       writes.put(write, (long) metrics.values(CALLS, "rpc", write.name()).sum());
     }
-    return new CallCounts((long) total, writes).finding();
+    return new ReferenceCallCounts((long) total, writes).finding();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
+import network.wcn.app.base.doctor.Checkup;
 import org.junit.jupiter.api.Test;
 
 class RepairAdviceTest {
@@ -27,6 +28,24 @@ class RepairAdviceTest {
     assertThat(advice.catchUp())
         .contains(
             "catching up on missed writes (5,000 records compared, 7 fetched; b: it cannot be reached)");
+  }
+
+  @Test
+  void besideTheReferenceTheDoctorSaysThatMissedWritesAreUnknownAndWhy() throws IOException {
+    RepairAdvice advice =
+        of(
+            "{'caught_up': null, 'unknown_reason': 'legacy_peers', 'peers': [{'name': 'b', 'state':"
+                + " 'ok'}, {'name': 'c', 'state': 'legacy'}, {'name': 'd', 'state': 'legacy'}]}");
+    Checkup checkup = new Checkup();
+
+    advice.examine(checkup, "");
+
+    assertThat(advice.catchUp()).as("there is nothing to wait for").isEmpty();
+    assertThat(checkup.findings())
+        .singleElement()
+        .asString()
+        .startsWith("WARN")
+        .contains("unknown whether writes were missed", "the reference", ": c, d;");
   }
 
   @Test

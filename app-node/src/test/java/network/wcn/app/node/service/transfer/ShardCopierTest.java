@@ -41,6 +41,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
 import network.wcn.tck.rpc.QueuedFrames;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
@@ -115,7 +116,8 @@ class ShardCopierTest {
             new FakeTransport(),
             ClusterLinks.BULK,
             ticker);
-    fetcher = Optional.of(new ShardCopier(nobody, database, pace, watch, ticker));
+    fetcher =
+        Optional.of(new ShardCopier(nobody, database, pace, watch, WallClock.system(), ticker));
     return fetcher.get();
   }
 

@@ -24,6 +24,7 @@ import network.wcn.app.network.health.VoterProblems;
 import network.wcn.app.network.plan.Findings;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.app.node.service.repair.RepairAdvice;
 import network.wcn.cli.contract.Amounts;
 import network.wcn.cli.contract.DiskReport;
 import network.wcn.cli.contract.NodePages;
@@ -136,7 +137,9 @@ public record NetworkStatus(
             plan.machines().stream().flatMap(machine -> unfinished(machine).stream()),
             machines.stream()
                 .flatMap(health ->
-                    health.repair().laggards().stream()
+                    Stream.concat(
+                            health.repair().whyUnknown().stream(),
+                            health.repair().laggards().stream())
                         .map(advice -> health.machine().host() + ": " + advice)),
             backups.problems(),
             plan.machines().stream()
@@ -179,6 +182,20 @@ public record NetworkStatus(
 
   private static Optional<String> replicaState(MachineHealth health) {
     return Optional.ofNullable(health.status().path("replica_state").textValue());
+  }
+
+  private static String repairState(RepairAdvice repair) {
+    if (repair.catchUp().isPresent()) {
+      return "catching up";
+    }
+    return repair.whyUnknown().isPresent() ? "ready, missed writes unknown" : "ready";
+  }
+
+  private static Optional<Boolean> isCaughtUp(MachineHealth health) {
+    if (health.problem().or(health.repair()::catchUp).isPresent()) {
+      return Optional.of(false);
+    }
+    return health.repair().whyUnknown().isPresent() ? Optional.empty() : Optional.of(true);
   }
 
   private static String replicaNote(MachineHealth health) {
@@ -227,8 +244,7 @@ public record NetworkStatus(
               operator.path("shards").asText("-"),
               number(operator.at("/database/stored_bytes")).map(Amounts::size).orElse("-"),
               number(operator.at("/database/free_bytes")).map(Amounts::size).orElse("-"),
-              health.problem().orElse(health.repair().catchUp().isEmpty() ? "ready" : "catching up")
-                  + replicaNote(health)));
+              health.problem().orElse(repairState(health.repair())) + replicaNote(health)));
     }
     lines.add("");
     lines.addAll(diskTable());
@@ -283,7 +299,7 @@ public record NetworkStatus(
         .put("operator", machine.account().id())
         .put("stage", machine.stage().name().toLowerCase(Locale.ROOT))
         .put("ready", health.problem().isEmpty())
-        .put("caught_up", health.problem().or(health.repair()::catchUp).isEmpty())
+        .put("caught_up", isCaughtUp(health))
         .put("replica_state", replicaState(health))
         .put("problem", health.problem())
         .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())

@@ -54,6 +54,11 @@ public record MemoryBudget(long totalBytes, long heapBytes) {
     return heapBytes / 8;
   }
 
+  /** Returns the limit for the writes that a node keeps while its database is down. */
+  public long hintBytes() {
+    return heapBytes / 8;
+  }
+
   /**
    * Returns how many threads may read from the disk; each may find a record of the largest size.
    */

@@ -18,8 +18,8 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
  * {@code set} and then got a {@code set_exp} shows the old value with the newest version. A merge
  * could spread that value over the acknowledged one, which a majority holds.
  */
-final class ValueVote {
-  private ValueVote() {}
+final class ReferenceValueVote {
+  private ReferenceValueVote() {}
 
   /**
    * Returns {@code heard}, with a state of the majority in place of those that it outvotes. That is
@@ -31,14 +31,14 @@ final class ValueVote {
       Map<Integer, ReplicaState> heard, MajorityQuorum set) {
     List<ReplicaState> rivals = withGreatestVersion(heard);
     if (rivals.stream().allMatch(ReplicaState::exact)
-        || rivals.stream().map(ValueVote::valueOf).distinct().count() == 1) {
+        || rivals.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {
       return Optional.of(heard);
     }
     List<Optional<Bytes>> votes =
         set.replicas().stream()
             .filter(heard::containsKey)
             .map(heard::get)
-            .map(ValueVote::valueOf)
+            .map(ReferenceValueVote::valueOf)
             .toList();
     int unheard = set.replicas().size() - votes.size();
     boolean isOpen = false;

@@ -16,12 +16,12 @@ import network.wcn.domain.transfer.TransferSchedule.Finding;
  * @param total all calls, of any method
  * @param writes the calls of each of {@link #WRITES}; a method that is absent has none
  */
-public record CallCounts(long total, Map<RpcMethod, Long> writes) {
+public record ReferenceCallCounts(long total, Map<RpcMethod, Long> writes) {
   /** The methods that can put a value into an empty database. */
   public static final List<RpcMethod> WRITES =
       List.of(StorageMethod.SET, StorageMethod.HSET, StorageMethod.WRITE_DATA);
 
-  public CallCounts {
+  public ReferenceCallCounts {
     writes = Map.copyOf(writes);
   }
 

@@ -8,7 +8,7 @@ package network.wcn.domain.repair;
  *
  * @see "docs/deploy/mixed-networks.md#consistency"
  */
-final class TimeoutGc {
+final class LegacyGc {
   /** The tombstone time that such a server allows. */
   static final long NO_LIMIT = Long.MAX_VALUE;
 
@@ -19,7 +19,7 @@ final class TimeoutGc {
   private static final int UNANSWERED_CALLS_AFTER_A_REPAIR = 30;
   private static final long UNATTENDED_SECONDS = 3_600;
 
-  private TimeoutGc() {}
+  private LegacyGc() {}
 
   /**
    * Returns whether another replica falls under this rule. An overloaded server ends a call just

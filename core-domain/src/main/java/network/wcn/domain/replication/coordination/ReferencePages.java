@@ -15,7 +15,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.FieldOrder;
 
 /**
- * The pages of one round of a {@link FieldVote}, which show live fields only.
+ * The pages of one round of a {@link ReferenceFieldVote}, which show live fields only.
  *
  * <p>A field is live if a majority shows it, since at most a minority misses a deletion. It is
  * absent if a majority lacks it, since at most a minority misses a write. A page tells nothing
@@ -29,7 +29,7 @@ import network.wcn.domain.record.FieldOrder;
  * v v w w ?   w, once no further page can come
  * </pre>
  */
-final class PlainPages {
+final class ReferencePages {
   private final int majority;
   private final List<MapPage> pages = new ArrayList<>();
   private final NavigableMap<Bytes, List<LiveRecord>> undecided =
@@ -37,7 +37,7 @@ final class PlainPages {
   private Optional<Bytes> decidedUntil;
 
   /** Prepares for pages that begin behind {@code cursor}. */
-  PlainPages(Optional<Bytes> cursor, int majority) {
+  ReferencePages(Optional<Bytes> cursor, int majority) {
     this.decidedUntil = cursor;
     this.majority = majority;
   }

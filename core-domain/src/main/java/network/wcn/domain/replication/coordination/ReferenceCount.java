@@ -15,19 +15,19 @@ import org.jspecify.annotations.Nullable;
  * Counts a map when too few replicas send digests: those of the reference never do.
  *
  * <p>Equal counts prove nothing, unless they are 0: replicas that have each missed another deletion
- * tell the same wrong count. So the counts only show how large the map is, and a {@link FieldVote}
- * counts it. A map that is too large for that gets the median.
+ * tell the same wrong count. So the counts only show how large the map is, and a {@link
+ * ReferenceFieldVote} counts it. A map that is too large for that gets the median.
  */
-final class PlainCount {
+final class ReferenceCount {
   private final Operation.HCard read;
   private final List<Integer> replicas;
   private final PendingCalls calls;
   private final int round;
   private final Failures failures;
   private final List<Long> counts = new ArrayList<>();
-  private @Nullable FieldVote vote;
+  private @Nullable ReferenceFieldVote vote;
 
-  PlainCount(Operation.HCard read, List<Integer> replicas, PendingCalls calls) {
+  ReferenceCount(Operation.HCard read, List<Integer> replicas, PendingCalls calls) {
     this.read = read;
     this.replicas = replicas;
     this.calls = calls;
@@ -65,8 +65,8 @@ final class PlainCount {
   }
 
   private void decide(long median, boolean isToldByMajority) {
-    if (median != 0 && Long.compareUnsigned(median, FieldVote.MAX_COUNTED_FIELDS) <= 0) {
-      vote = new FieldVote(read, replicas, median, calls);
+    if (median != 0 && Long.compareUnsigned(median, ReferenceFieldVote.MAX_COUNTED_FIELDS) <= 0) {
+      vote = new ReferenceFieldVote(read, replicas, median, calls);
       vote.begin();
     } else if (isToldByMajority || calls.outstanding(Purpose.QUERY, round) == 0) {
       calls.answer(StorageResponse.of(new Answer.Cardinality(median)));

@@ -11,31 +11,31 @@ import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Miss;
 import org.junit.jupiter.api.Test;
 
-class CallCountsTest {
+class ReferenceCallCountsTest {
 
   @Test
   void aDatabaseThatHasCountedCallsButNoWriteIsUnwritten() {
-    CallCounts counts = new CallCounts(3, Map.of(StorageMethod.SET, 0L));
+    ReferenceCallCounts counts = new ReferenceCallCounts(3, Map.of(StorageMethod.SET, 0L));
 
     assertEquals(Optional.of(Finding.UNWRITTEN), counts.finding());
   }
 
   @Test
   void oneWriteShowsThatADatabaseHoldsData() {
-    CallCounts counts = new CallCounts(3, Map.of(StorageMethod.HSET, 1L));
+    ReferenceCallCounts counts = new ReferenceCallCounts(3, Map.of(StorageMethod.HSET, 1L));
 
     assertEquals(Optional.of(Finding.HOLDS_DATA), counts.finding());
   }
 
   @Test
   void aDatabaseThatCountsNothingProvesNothing() {
-    assertEquals(Optional.empty(), new CallCounts(0, Map.of()).finding());
+    assertEquals(Optional.empty(), new ReferenceCallCounts(0, Map.of()).finding());
   }
 
   @Test
   void countsReplaceOnlyARefusedProbeInANewNetwork() {
-    assertTrue(CallCounts.mayReplace(true, Miss.REFUSED));
-    assertFalse(CallCounts.mayReplace(true, Miss.FAILED));
-    assertFalse(CallCounts.mayReplace(false, Miss.REFUSED));
+    assertTrue(ReferenceCallCounts.mayReplace(true, Miss.REFUSED));
+    assertFalse(ReferenceCallCounts.mayReplace(true, Miss.FAILED));
+    assertFalse(ReferenceCallCounts.mayReplace(false, Miss.REFUSED));
   }
 }

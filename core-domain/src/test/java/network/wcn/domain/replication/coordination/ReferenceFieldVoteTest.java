@@ -30,7 +30,7 @@ import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Maps on replicas without metadata that have missed writes, as after restarts in turn. */
-class FieldVoteTest {
+class ReferenceFieldVoteTest {
   private static final MapKey MAP = new MapKey(ReplicaGroup.NAMESPACE, ReplicaGroup.KEY);
   private static final StoredRecord VALUE = value("v", 1);
   private static final int[] ALL = {0, 1, 2, 3, 4};
@@ -153,9 +153,9 @@ class FieldVoteTest {
 
   @Test
   void aMapOfManyFieldsIsNotListedForACount() {
-    fill(FieldVote.MAX_COUNTED_FIELDS + 1, VALUE);
+    fill(ReferenceFieldVote.MAX_COUNTED_FIELDS + 1, VALUE);
 
-    assertEquals(FieldVote.MAX_COUNTED_FIELDS + 1, count());
+    assertEquals(ReferenceFieldVote.MAX_COUNTED_FIELDS + 1, count());
     assertEquals(0, listings());
   }
 
@@ -231,10 +231,10 @@ class FieldVoteTest {
 
   @Test
   void theLargestMapThatIsListedIsCountedExactly() {
-    fill(FieldVote.MAX_COUNTED_FIELDS - 1, VALUE);
+    fill(ReferenceFieldVote.MAX_COUNTED_FIELDS - 1, VALUE);
     missDeletions(ALL);
 
-    assertEquals(FieldVote.MAX_COUNTED_FIELDS - 1, count());
+    assertEquals(ReferenceFieldVote.MAX_COUNTED_FIELDS - 1, count());
   }
 
   @Test
@@ -252,11 +252,11 @@ class FieldVoteTest {
 
   @Test
   void largeCountsThatDifferGiveTheMedianOfAllReplicas() {
-    fill(FieldVote.MAX_COUNTED_FIELDS + 1, VALUE);
+    fill(ReferenceFieldVote.MAX_COUNTED_FIELDS + 1, VALUE);
     for (int first = 1; first < ALL.length; first++) {
       group.store(field("x" + first), VALUE, IntStream.range(first, ALL.length).toArray());
     }
 
-    assertEquals(FieldVote.MAX_COUNTED_FIELDS + 3, count());
+    assertEquals(ReferenceFieldVote.MAX_COUNTED_FIELDS + 3, count());
   }
 }

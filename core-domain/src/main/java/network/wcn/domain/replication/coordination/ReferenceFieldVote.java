@@ -17,10 +17,10 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
  * Lists a map on replicas that send no metadata, and lets their majority decide on every field.
  *
  * <p>It works in rounds. A round asks all replicas for a page behind the last decided field, and
- * {@link PlainPages} decides as far as these pages reach. A replica that missed a deletion has less
- * room for live fields in its page, so a full page for the client may take several rounds.
+ * {@link ReferencePages} decides as far as these pages reach. A replica that missed a deletion has
+ * less room for live fields in its page, so a full page for the client may take several rounds.
  */
-final class FieldVote {
+final class ReferenceFieldVote {
   /** Pages carry the values, so a larger map is not listed for a count. */
   static final int MAX_COUNTED_FIELDS = 1_000;
 
@@ -52,11 +52,11 @@ final class FieldVote {
     private final int number = calls.newRound();
     private final Failures failures = new Failures(replicas.size());
     private final Operation.HScan scan;
-    private final PlainPages pages;
+    private final ReferencePages pages;
 
     Round(Optional<Bytes> cursor, int fields) {
       this.scan = new Operation.HScan(read.mapKey(), fields, cursor);
-      this.pages = new PlainPages(cursor, MajorityQuorum.majorityOf(replicas.size()));
+      this.pages = new ReferencePages(cursor, MajorityQuorum.majorityOf(replicas.size()));
     }
 
     boolean hasProgressed() {
@@ -65,12 +65,12 @@ final class FieldVote {
   }
 
   /** Prepares the vote on a page. */
-  FieldVote(Operation.HScan scan, List<Integer> replicas, PendingCalls calls) {
+  ReferenceFieldVote(Operation.HScan scan, List<Integer> replicas, PendingCalls calls) {
     this(scan, replicas, 0, calls);
   }
 
   /** Prepares a vote; {@code estimatedCount} answers a count that is too costly. */
-  FieldVote(
+  ReferenceFieldVote(
       Operation.MapRead read, List<Integer> replicas, long estimatedCount, PendingCalls calls) {
     this.read = read;
     this.replicas = replicas;
@@ -93,7 +93,7 @@ final class FieldVote {
       return;
     }
     if (reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Page(var page), _))
-        && PlainPages.isSound(page, round.scan.cursor())) {
+        && ReferencePages.isSound(page, round.scan.cursor())) {
       round.pages.add(page);
     } else {
       round.failures.add(reply);

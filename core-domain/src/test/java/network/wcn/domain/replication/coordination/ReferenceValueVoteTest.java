@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas 0 and 1 have missed a write, and then get a new expiration for their old value. */
-class ValueVoteTest {
+class ReferenceValueVoteTest {
   private static final StoredRecord NEW_EXPIRATION =
       StoredRecord.bareExpiration(new Expiration(NOW + 2_000), version(3));
 

@@ -1,0 +1,121 @@
+package network.wcn.app.db.store;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.ReferenceOrigin;
+import network.wcn.domain.replica.ShardChange;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.port.storage.engine.FileTree;
+import network.wcn.port.storage.engine.StoreDirectory;
+import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a database's {@link ReferenceOrigin} in the file {@code ORIGIN}: the format number 1 as a
+ * byte, the time in 8 bytes, the bitmap of shards, and the XXH3-64 of all that. A database that has
+ * never copied from the reference has no such file. Thread-safe.
+ */
+public final class OriginFile {
+  static final String NAME = "ORIGIN";
+
+  private static final Logger log = LoggerFactory.getLogger(OriginFile.class);
+  private static final byte FORMAT = 1;
+  private static final int SHARDS_OFFSET = 1 + Long.BYTES;
+  private static final int HASH_OFFSET = SHARDS_OFFSET + ShardSet.SIZE_BYTES;
+
+  private final Path directory;
+  private final WallClock clock;
+
+  /** Read without the lock, because its holder may be writing to the disk. */
+  private volatile ReferenceOrigin origin;
+
+  @GuardedBy("this")
+  private ReferenceOrigin saved;
+
+  /** Reads the file. If it is damaged, all shards count as copied now. */
+  public OriginFile(Path directory, WallClock clock) {
+    this.directory = directory;
+    this.clock = clock;
+    try {
+      this.origin = decode(Bytes.wrap(Files.readAllBytes(directory.resolve(NAME))));
+      this.saved = origin;
+    } catch (NoSuchFileException _) {
+      this.origin = ReferenceOrigin.NONE;
+      this.saved = origin;
+    } catch (IOException e) {
+      log.atWarn()
+          .addKeyValue("file", directory.resolve(NAME))
+          .addKeyValue("reason", e.getMessage())
+          .log("Could not read which shards came from the reference; assuming all, for a day");
+      this.origin = ReferenceOrigin.of(ShardSet.ALL, clock.unixSeconds());
+      this.saved = ReferenceOrigin.NONE;
+    }
+  }
+
+  public ReferenceOrigin get() {
+    return origin;
+  }
+
+  /** Returns how many shards may lack tombstones now. */
+  public int recentShardCount() {
+    ReferenceOrigin now = origin;
+    return now.isRecent(clock.unixSeconds()) ? now.shards().count() : 0;
+  }
+
+  /** Adds the shards of an import. */
+  public synchronized void add(ReferenceOrigin copied) {
+    change(origin.with(copied, clock.unixSeconds()));
+  }
+
+  /** Notes what a node has reported. */
+  public synchronized void note(ShardChange change) {
+    change(origin.after(change, clock.unixSeconds()));
+  }
+
+  /** Follows a clock correction, and saves what a full disk has refused. Call it every second. */
+  public synchronized void tick() {
+    change(origin.copiedNoLaterThan(clock.unixSeconds()));
+  }
+
+  @GuardedBy("this")
+  private void change(ReferenceOrigin next) {
+    origin = next;
+    // A directory that was emptied must stay empty, or the engine would refuse to open it.
+    if (next.equals(saved) || !Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
+      return;
+    }
+    try {
+      FileTree.replace(directory.resolve(NAME), encode(next));
+      saved = next;
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("Could not save which shards came from the reference");
+    }
+  }
+
+  private static Bytes encode(ReferenceOrigin origin) {
+    byte[] head =
+        ByteBuffer.allocate(SHARDS_OFFSET).put(FORMAT).putLong(origin.untilSeconds()).array();
+    Bytes content = Bytes.wrap(head).concat(origin.shards().toBytes());
+    return content.concat(ReplicaMetadata.hash(content));
+  }
+
+  private static ReferenceOrigin decode(Bytes file) throws IOException {
+    if (file.size() == HASH_OFFSET + Long.BYTES) {
+      ReferenceOrigin origin =
+          new ReferenceOrigin(
+              ShardSet.fromBytes(file.slice(SHARDS_OFFSET, HASH_OFFSET)),
+              ByteBuffer.wrap(file.toArray()).getLong(1));
+      if (encode(origin).equals(file)) {
+        return origin;
+      }
+    }
+    throw new IOException("its checksum is wrong, or its format is not " + FORMAT);
+  }
+}

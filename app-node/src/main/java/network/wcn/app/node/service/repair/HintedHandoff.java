@@ -1,0 +1,166 @@
+package network.wcn.app.node.service.repair;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.repair.HintQueue;
+import network.wcn.domain.repair.HintQueue.Hint;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.storage.StorageCodec;
+
+/**
+ * Runs a node's {@link HintQueue}: keeps the writes that its database has not answered, and
+ * delivers them when the database checks in again. No method blocks. Thread-safe.
+ */
+public final class HintedHandoff implements OperatorLink.Interceptor {
+  private static final int BATCH_SIZE = 64;
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** About what the objects around a request take on the heap. */
+  private static final int OVERHEAD_BYTES = 128;
+
+  private static final Bytes DONE =
+      StorageCodec.encodeResponse(StorageResponse.of(Answer.Done.INSTANCE));
+
+  private record Write(RpcMethod method, Bytes request) {}
+
+  private final OperatorLink database;
+  private final Ticker ticker;
+  private final Metrics.Counter delivered;
+  private final Metrics.Counter dropped;
+
+  @GuardedBy("this")
+  private final HintQueue<Write> queue;
+
+  @GuardedBy("this")
+  private boolean isDelivering;
+
+  private volatile boolean isNeeded;
+
+  /** {@code database} delivers the hints, and so must not have this interceptor. */
+  public HintedHandoff(OperatorLink database, long maxBytes, Ticker ticker, Metrics metrics) {
+    this.database = database;
+    this.ticker = ticker;
+    this.delivered = metrics.counter("wcn_node_hints_delivered");
+    this.dropped = metrics.counter("wcn_node_hints_dropped");
+    this.queue = new HintQueue<>(maxBytes, dropped::increment);
+    metrics.gauge("wcn_node_hints", this::count);
+  }
+
+  private synchronized int count() {
+    return queue.count();
+  }
+
+  @Override
+  public OperatorLink.Listener intercept(
+      RpcMethod method, Bytes request, OperatorLink.Listener caller) {
+    if (!isNeeded || !StorageMethod.WRITES.contains(method)) {
+      return caller;
+    }
+    long sentNanos = ticker.nanos();
+    return new OperatorLink.Listener() {
+      @Override
+      public void answered(Bytes response) {
+        caller.answered(response);
+      }
+
+      @Override
+      public void failed(ReplicaReply.Reason reason) {
+        keep(
+            new Hint<>(
+                new Write(method, request), OVERHEAD_BYTES + (long) request.size(), sentNanos));
+        caller.failed(reason);
+      }
+    };
+  }
+
+  private synchronized void keep(Hint<Write> hint) {
+    queue.add(hint);
+  }
+
+  /** Takes the database's reply to a check-in, which shows that it is back. */
+  public void onCheckIn(RepairReply reply) {
+    if (reply instanceof RepairReply.Failed) {
+      return;
+    }
+    isNeeded = HintQueue.isNeeded(reply);
+    if (HintQueue.mayDeliver(reply) && beginDelivery()) {
+      deliverBatch();
+    }
+  }
+
+  private synchronized boolean beginDelivery() {
+    boolean wasIdle = !isDelivering;
+    isDelivering = true;
+    return wasIdle;
+  }
+
+  private synchronized List<Hint<Write>> nextBatch() {
+    List<Hint<Write>> batch = queue.take(BATCH_SIZE, ticker.nanos());
+    isDelivering = !batch.isEmpty();
+    return batch;
+  }
+
+  private void deliverBatch() {
+    List<Hint<Write>> hints = nextBatch();
+    Batch batch = new Batch(hints.size());
+    hints.forEach(batch::send);
+  }
+
+  private synchronized void endDelivery() {
+    isDelivering = false;
+  }
+
+  /** Starts the next batch when all its hints are answered. A failure waits for a check-in. */
+  private final class Batch {
+    private final AtomicInteger pending;
+    private volatile boolean hasFailed;
+
+    Batch(int size) {
+      this.pending = new AtomicInteger(size);
+    }
+
+    void send(Hint<Write> hint) {
+      database.call(
+          hint.write().method(),
+          hint.write().request(),
+          Deadline.after(ticker, TIMEOUT),
+          new OperatorLink.Listener() {
+            @Override
+            public void answered(Bytes response) {
+              (response.startsWith(DONE) ? delivered : dropped).increment();
+              ended();
+            }
+
+            @Override
+            public void failed(ReplicaReply.Reason reason) {
+              hasFailed = true;
+              keep(hint);
+              ended();
+            }
+          });
+    }
+
+    private void ended() {
+      if (pending.decrementAndGet() > 0) {
+        return;
+      }
+      if (hasFailed) {
+        endDelivery();
+      } else {
+        Thread.startVirtualThread(HintedHandoff.this::deliverBatch);
+      }
+    }
+  }
+}

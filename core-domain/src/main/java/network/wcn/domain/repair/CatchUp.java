@@ -1,0 +1,30 @@
+package network.wcn.domain.repair;
+
+/**
+ * Whether a database has every write that was acknowledged while it was away.
+ *
+ * <p>That is known only after it has fetched the differences from a majority of the replicas,
+ * itself included. Servers without full repair cannot be compared, and where they are needed for
+ * that majority the answer is unknown.
+ *
+ * @see "docs/operate/repair.md#after-a-restart-or-a-partition"
+ */
+public enum CatchUp {
+  COMPLETE,
+  RUNNING,
+  /** It has fetched from the replicas that can be compared, but they are too few. */
+  UNKNOWN_BESIDE_LEGACY_PEERS,
+  /** The database itself takes no part in full repair. */
+  UNKNOWN_IN_LEGACY_DATABASE;
+
+  /** Returns the state that a database's reply to a check-in shows. */
+  public static CatchUp of(RepairReply reply, Neighbours neighbours) {
+    if (reply instanceof RepairReply.Unsupported) {
+      return UNKNOWN_IN_LEGACY_DATABASE;
+    }
+    if (!(reply instanceof RepairReply.Status status && status.isCaughtUp())) {
+      return RUNNING;
+    }
+    return neighbours.haveQuorum(status::hasFetchedFrom) ? COMPLETE : UNKNOWN_BESIDE_LEGACY_PEERS;
+  }
+}

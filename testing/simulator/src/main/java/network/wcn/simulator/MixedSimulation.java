@@ -1,0 +1,200 @@
+package network.wcn.simulator;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.CatchUp;
+
+/**
+ * Simulates a network of the reference implementation in which operators switch to our database, or
+ * are replaced by operators that run it. The same seed repeats the same run.
+ *
+ * <p>One replica at a time is away, so no delete is missed by more than one. Every read has to be
+ * right, compare-and-set has to work once three replicas are ours, and a replica must not report
+ * having caught up unless it has.
+ */
+public final class MixedSimulation {
+  /** Five members and three operators that can replace them. No messages are lost. */
+  public static final SimulationSettings SETTINGS =
+      new SimulationSettings(8, 1, 3, 1, 0, 0, 0, 1, 30, 0, 0, 25, 0);
+
+  private static final int MAX_STEPS = 20;
+  private static final int MAJORITY = 3;
+  private static final int MAX_MIGRATION_WAITS = 40;
+
+  private final World world;
+  private final SplittableRandom random;
+  private final MixedWorkload workload;
+  private final Map<Integer, Long> returnedNanos = new HashMap<>();
+  private OptionalInt away = OptionalInt.empty();
+  private int nextSpare = Keyspace.MIN_OPERATORS;
+
+  private MixedSimulation(long seed, SimulationSettings settings, Optional<Consumer<String>> log) {
+    this.world = new World(seed, settings, World.Kind.MIXED);
+    log.ifPresent(world::traceTo);
+    this.random = world.splitRandom();
+    this.workload = new MixedWorkload(world);
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new MixedSimulation(seed, settings, Optional.empty()).run();
+  }
+
+  /** Runs one seed, and writes each fault and operation to {@code log}. */
+  public static SimulationReport trace(
+      long seed, SimulationSettings settings, Consumer<String> log) {
+    return new MixedSimulation(seed, settings, Optional.of(log)).run();
+  }
+
+  private SimulationReport run() {
+    world.trace(() -> "the reference: " + world.traits.ofReference());
+    new SimulatedAntiEntropy(world).begin();
+    rest(Recovery.SETTLING_NANOS);
+    workload.writeAll();
+    for (int left = random.nextInt(MAX_STEPS / 2, MAX_STEPS); left > 0; left--) {
+      switch (random.nextInt(6)) {
+        case 0, 1 -> toggleAbsence();
+        case 2 -> IntStream.range(0, random.nextInt(1, 3)).forEach(_ -> replaceMember());
+        case 3 -> switchMember();
+        default -> rest(drawRestNanos());
+      }
+      world.wake();
+      checkStatus();
+      if (away.isPresent() || random.nextBoolean()) {
+        workload.work(/* isConditional= */ away.isEmpty() && ownMemberCount() >= MAJORITY);
+      }
+    }
+    away.ifPresent(this::bringBack);
+    workload.readAll();
+    return workload.report();
+  }
+
+  private long drawRestNanos() {
+    long maxSeconds = random.nextInt(4) == 0 ? world.settings.maxPauseHours() * 3_600L : 600;
+    return random.nextLong(maxSeconds) * World.SECOND;
+  }
+
+  private void rest(long nanos) {
+    world.restFor(nanos);
+    world.pass(nanos);
+    world.operators.stream()
+        .filter(operator -> operator.database.isUp() && random.nextBoolean())
+        .forEach(operator -> operator.database.compact());
+    world.trace(() -> "rested " + nanos / World.SECOND + " s");
+  }
+
+  private void toggleAbsence() {
+    if (away.isPresent()) {
+      bringBack(away.getAsInt());
+      return;
+    }
+    int slot = anyMember();
+    boolean withNodes = random.nextBoolean();
+    world.trace(() -> "operator " + slot + (withNodes ? " stops" : " stops its database"));
+    away = OptionalInt.of(slot);
+    database(slot).crash();
+    if (withNodes) {
+      world.operator(slot).nodes.forEach(SimulatedNode::crash);
+    }
+  }
+
+  private void bringBack(int slot) {
+    world.trace(() -> "operator " + slot + " returns");
+    away = OptionalInt.empty();
+    database(slot).restart();
+    world.operator(slot).nodes.forEach(SimulatedNode::restart);
+    world.nodes().forEach(SimulatedNode::sampleClocks);
+    returnedNanos.put(slot, world.nowNanos());
+    world.wake();
+    rest(Recovery.SETTLING_NANOS);
+  }
+
+  /** A member that is away is replaced, so that the joiner copies from all the others. */
+  private void replaceMember() {
+    if (nextSpare == world.operators.size()) {
+      return;
+    }
+    int leaver = away.orElseGet(this::anyMember);
+    int joiner = nextSpare++;
+    world.trace(() -> "operator %d replaces %d".formatted(joiner, leaver));
+    List<Integer> next = new ArrayList<>(members());
+    next.set(next.indexOf(leaver), joiner);
+    world
+        .chain
+        .callsToStart(new UniformLayout(next.stream().sorted().toList()))
+        .forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
+    for (int waits = 0; world.chain.view().migration().isRunning(); waits++) {
+      if (waits == MAX_MIGRATION_WAITS) {
+        throw new SimulationException(Promise.REDUNDANCY_RETURNS, "the migration does not end");
+      }
+      if (waits == MAX_MIGRATION_WAITS / 2) {
+        away.ifPresent(this::bringBack);
+      }
+      world.wake();
+      rest(Recovery.SETTLING_NANOS);
+    }
+    away.ifPresent(this::bringBack);
+    returnedNanos.put(joiner, world.nowNanos());
+    rest(Recovery.SETTLING_NANOS);
+    // What a read returns may depend on which replicas answer first.
+    IntStream.range(0, 3).forEach(_ -> workload.readAll());
+  }
+
+  private void switchMember() {
+    int slot = anyMember();
+    if (database(slot).isOfReference && database(slot).isUp()) {
+      world.trace(() -> "operator " + slot + " switches");
+      database(slot).switchFromReference();
+      returnedNanos.put(slot, world.nowNanos());
+    }
+  }
+
+  private void checkStatus() {
+    for (int slot : members()) {
+      if (database(slot).isUp() && world.catchUpOf(slot) == CatchUp.COMPLETE) {
+        workload.records().forEach(record -> checkHolds(slot, record));
+      }
+    }
+  }
+
+  private void checkHolds(int slot, RecordModel record) {
+    Optional<RecordModel.State> missed =
+        record
+            .certainState()
+            .filter(state -> state.isSurelyLive(world.clocks.unixSeconds()))
+            .filter(_ -> record.establishedNanos() < returnedNanos.getOrDefault(slot, 0L));
+    Optional<StoredRecord> stored = database(slot).store.read(record.key);
+    if (missed.isPresent()
+        && !stored.map(StoredRecord::payload).equals(missed.map(RecordModel.State::value))) {
+      throw new SimulationException(
+          Promise.STATUS_IS_TRUE,
+          "operator %d has caught up, but has %s for %s".formatted(slot, stored, record.key));
+    }
+  }
+
+  private List<Integer> members() {
+    return world.chain.keyspacesInUse().getFirst().members();
+  }
+
+  private int anyMember() {
+    return members().get(random.nextInt(members().size()));
+  }
+
+  private long ownMemberCount() {
+    return members().stream().filter(slot -> !database(slot).isOfReference).count();
+  }
+
+  private SimulatedDatabase database(int slot) {
+    return world.operator(slot).database;
+  }
+}
