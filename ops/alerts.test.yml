@@ -470,3 +470,25 @@ tests:
         exp_alerts:
           - exp_labels: {instance: kv1}
             exp_annotations: {summary: kv1 finds no verified backup of the network from the last two intervals. wcn network status says why.}
+
+  - name: the nodes have the required release, and the database gets it too late
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_version{instance="node"}', values: 800x180}
+      - {series: 'wcn_db_version{instance="db"}', values: 700x120 800x60}
+      - {series: 'wcn_node_required_release{instance="node"}', values: 800x180}
+      - {series: 'wcn_node_required_release_deadline_seconds{instance="node"}', values: 3600x180}
+    alert_rule_test:
+      - alertname: WcnUpgradeRequired
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {instance: db}
+            exp_annotations: {summary: "The network requires a later release than db runs. wcn status says which, and by when."}
+      - {alertname: WcnUpgradeOverdue, eval_time: 30m}
+      - alertname: WcnUpgradeOverdue
+        eval_time: 90m
+        exp_alerts:
+          - exp_labels: {instance: db}
+            exp_annotations: {summary: "db still lacks the required release, and will exit when that is finalized. See docs/operate/upgrade.md."}
+      - {alertname: WcnUpgradeRequired, eval_time: 150m}
+      - {alertname: WcnUpgradeOverdue, eval_time: 150m}

@@ -122,6 +122,18 @@ groups:
         annotations:
           summary: "The gateway of {{ $labels.instance }} keeps refusing commands. Its doctor lists them."
 
+      - alert: WcnUpgradeRequired
+        expr: wcn_node_version < wcn_node_required_release or wcn_db_version < scalar(max(wcn_node_required_release))
+        for: 15m
+        annotations:
+          summary: "The network requires a later release than {{ $labels.instance }} runs. wcn status says which, and by when."
+      - alert: WcnUpgradeOverdue
+        expr: >
+          (wcn_node_version < wcn_node_required_release or wcn_db_version < scalar(max(wcn_node_required_release)))
+          and on () max(wcn_node_required_release_deadline_seconds) < time()
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }} still lacks the required release, and will exit when that is finalized. See docs/operate/upgrade.md."
       - alert: WcnRefillWaits
         expr: wcn_node_refill_awaits == 1
         for: 2m

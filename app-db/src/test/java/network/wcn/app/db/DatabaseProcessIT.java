@@ -1,6 +1,7 @@
 package network.wcn.app.db;
 
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.db.shell.DatabaseCommand;
@@ -39,6 +41,10 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
@@ -54,6 +60,7 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.storage.RepairCodec;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,12 +107,17 @@ class DatabaseProcessIT {
     return process;
   }
 
-  private static StorageResponse ask(RpcTransport transport, int port, Operation operation) {
+  private static RpcLink dial(RpcTransport transport, int port) {
     InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    RpcLink link = transport.dial(new LinkTarget(KEY.peerId(), address, Api.DATABASE), LINK);
+    assertTrue(link.awaitOpen(Deadline.after(Ticker.system(), TIMEOUT)));
+    return link;
+  }
+
+  private static StorageResponse ask(RpcTransport transport, int port, Operation operation) {
     RpcMethod method = StorageCodec.method(operation);
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
-    try (RpcLink link = transport.dial(new LinkTarget(KEY.peerId(), address, Api.DATABASE), LINK)) {
-      assertTrue(link.awaitOpen(Deadline.after(Ticker.system(), TIMEOUT)));
+    try (RpcLink link = dial(transport, port)) {
       link.call(
           method,
           StorageCodec.encodeRequest(StorageRequest.ofClient(operation)),
@@ -117,10 +129,8 @@ class DatabaseProcessIT {
 
   /** Does what nodes do once they have copied all shards: a new database answers no reads. */
   private static void tellThatNothingIsMissing(RpcTransport transport, int port) {
-    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     Deadline deadline = Deadline.after(Ticker.system(), TIMEOUT);
-    try (RpcLink link = transport.dial(new LinkTarget(KEY.peerId(), address, Api.DATABASE), LINK)) {
-      assertTrue(link.awaitOpen(deadline));
+    try (RpcLink link = dial(transport, port)) {
       MissingShards lost = missing(link, MissingShards.NONE, deadline);
       MissingShards left = missing(link, lost.without(ShardSet.ALL), deadline);
       assertEquals(ShardSet.EMPTY, left.shards());
@@ -190,6 +200,43 @@ class DatabaseProcessIT {
                 .anyMatch(line -> line.contains("\"The server has stopped\"")));
       }
     }
+  }
+
+  @Test
+  void aDatabaseKeepsTheFinalizedReleaseAndExits78IfItIsTooOld() throws Exception {
+    Release installed = BuildVersion.current().release().withoutPatch();
+    Path file = directory.resolve("database/FINALIZED");
+    try (RpcTransport transport = QuicLibrary.chosen().open(QuicSettings.of(NODE));
+        DatabaseProcess process = start();
+        RpcLink link = dial(transport, process.port("secondary"))) {
+      checkIn(link, installed);
+      await().until(() -> Files.exists(file));
+
+      checkIn(link, new Release(99, 0, 0));
+
+      assertEquals(78, process.process().awaitExit());
+      assertThat(process.process().lines().toString()).contains("99.0.0 has been finalized");
+    }
+    Files.writeString(file, Files.readString(file).replace(installed.toString(), "99.0.0"));
+
+    assertThat(assertThrows(IOException.class, this::start))
+        .hasMessageContainingAll("status 78", "99.0.0 has been finalized");
+  }
+
+  private static void checkIn(RpcLink link, Release finalized) {
+    RepairRequest checkIn =
+        new RepairRequest.CheckIn(
+            1,
+            true,
+            0,
+            Optional.empty(),
+            RepairProgress.NONE,
+            Optional.of(new ServerReleases(finalized, Optional.of(finalized))));
+    link.call(
+        StorageMethod.REPAIR,
+        RepairCodec.encodeRequest(checkIn),
+        Deadline.after(Ticker.system(), TIMEOUT),
+        CallOutcome.completing(new CompletableFuture<>()));
   }
 
   @Test

@@ -14,6 +14,7 @@ import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.release.NetworkReleases;
 
 /**
  * Everything that a node knows of the network at one moment: operators, nodes, clients, keyspace,
@@ -25,6 +26,7 @@ import network.wcn.domain.keyspace.ShardId;
 public final class ClusterView {
   private final ContractView contract;
   private final NetworkSettings settings;
+  private final NetworkReleases releases;
   private final List<Optional<ClusterOperator>> operators;
   private final Keyspace primary;
   private final Optional<Migration> migration;
@@ -34,11 +36,13 @@ public final class ClusterView {
   ClusterView(
       ContractView contract,
       NetworkSettings settings,
+      NetworkReleases releases,
       List<Optional<ClusterOperator>> operators,
       Keyspace primary,
       Optional<Migration> migration) {
     this.contract = contract;
     this.settings = settings;
+    this.releases = releases;
     this.operators = List.copyOf(operators);
     this.primary = primary;
     this.migration = migration;
@@ -77,6 +81,11 @@ public final class ClusterView {
 
   public NetworkSettings settings() {
     return settings;
+  }
+
+  /** Returns the finalized and the required release. */
+  public NetworkReleases releases() {
+    return releases;
   }
 
   /** Returns when each keyspace version counts. */

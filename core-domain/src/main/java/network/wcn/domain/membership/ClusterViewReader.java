@@ -66,6 +66,7 @@ public final class ClusterViewReader {
         new ClusterView(
             contract,
             settings,
+            data.releases(contract.settings()),
             operators(contract, previous),
             keyspace(settings.layoutOf(contract.keyspaceInForce()), previous),
             migration));

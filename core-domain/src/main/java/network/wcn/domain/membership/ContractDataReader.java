@@ -1,6 +1,7 @@
 package network.wcn.domain.membership;
 
 import java.util.Optional;
+import network.wcn.domain.release.NetworkReleases;
 
 /**
  * Decodes operator data and network settings, which the smart contract stores as plain bytes. An
@@ -26,4 +27,9 @@ public interface ContractDataReader {
    * @throws IllegalArgumentException if they cannot be read, which makes the whole view invalid
    */
   NetworkSettings settings(ContractSettings settings);
+
+  /** Returns the finalized and the required release; none if they cannot be read. */
+  default NetworkReleases releases(ContractSettings settings) {
+    return NetworkReleases.NONE;
+  }
 }

@@ -76,7 +76,7 @@ public final class RepairDriver {
   }
 
   /** Returns what to send to our database now. Call this every second. */
-  public RepairRequest checkIn(IntPredicate isReachable, boolean isClockWrong) {
+  public RepairRequest.CheckIn checkIn(IntPredicate isReachable, boolean isClockWrong) {
     reachable = neighbours.slots().stream().filter(isReachable::test).toList();
     return new RepairRequest.CheckIn(
         id,

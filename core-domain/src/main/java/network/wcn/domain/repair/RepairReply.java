@@ -9,6 +9,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.ServerReleases;
 
 /** The reply to a {@link RepairRequest}. A request that returns no data gets the status. */
 public sealed interface RepairReply {
@@ -30,6 +31,7 @@ public sealed interface RepairReply {
    * @param generation see {@link DatabaseGc}
    * @param forgottenBySeconds see {@link GcState}
    * @param isCallerLeader whether the node that checked in is the one to run the repairs
+   * @param releases of the database; empty if it runs 0.6.0
    */
   record Status(
       long generation,
@@ -37,8 +39,37 @@ public sealed interface RepairReply {
       RepairHistory history,
       RepairProgress progress,
       DatabaseGc.Health health,
-      boolean isCallerLeader)
+      boolean isCallerLeader,
+      Optional<ServerReleases> releases)
       implements RepairReply {
+    public Status(
+        long generation,
+        long forgottenBySeconds,
+        RepairHistory history,
+        RepairProgress progress,
+        DatabaseGc.Health health,
+        boolean isCallerLeader) {
+      this(
+          generation,
+          forgottenBySeconds,
+          history,
+          progress,
+          health,
+          isCallerLeader,
+          Optional.empty());
+    }
+
+    public Status withReleases(ServerReleases own) {
+      return new Status(
+          generation,
+          forgottenBySeconds,
+          history,
+          progress,
+          health,
+          isCallerLeader,
+          Optional.of(own));
+    }
+
     /**
      * Returns whether the database has fetched the writes that it missed, as far as its peers can
      * be compared. {@link CatchUp} tells whether that is all. A database that refuses writes may

@@ -2,6 +2,8 @@ package network.wcn.domain.repair;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
 
 /**
  * A request to a database about repair. {@link RepairRights} says which of them other operators may
@@ -40,18 +42,36 @@ public sealed interface RepairRequest {
    *     view
    * @param generation the one to which the results belong
    * @param history empty unless the node holds the lease
+   * @param releases of the node; empty if it runs 0.6.0
    */
   record CheckIn(
       long id,
       boolean isConnected,
       long generation,
       Optional<RepairHistory> history,
-      RepairProgress progress)
-      implements RepairRequest {}
+      RepairProgress progress,
+      Optional<ServerReleases> releases)
+      implements RepairRequest {
+    public CheckIn(
+        long id,
+        boolean isConnected,
+        long generation,
+        Optional<RepairHistory> history,
+        RepairProgress progress) {
+      this(id, isConnected, generation, history, progress, Optional.empty());
+    }
+
+    public CheckIn withReleases(ServerReleases own) {
+      return new CheckIn(id, isConnected, generation, history, progress, Optional.of(own));
+    }
+  }
 
   /** Starts a repair with all peers now. */
   record RepairNow() implements RepairRequest {}
 
   /** Starts a rebuild. Only nodes of 0.6.0 send it, when a majority has given the database up. */
   record Rebuild() implements RepairRequest {}
+
+  /** Finalizes a release for this database alone, at its operator's request. */
+  record Finalize(Release release) implements RepairRequest {}
 }

@@ -44,7 +44,10 @@ public final class RepairRights {
       case RepairRequest.Read read -> unlessShared(read.range(), view.primary(), slots, ownSlot);
       case RepairRequest.RepairNow _ ->
           unless(isPrivate, "only its own operator may start a repair");
-      case RepairRequest.Store _, RepairRequest.CheckIn _, RepairRequest.Rebuild _ ->
+      case RepairRequest.Store _,
+          RepairRequest.CheckIn _,
+          RepairRequest.Rebuild _,
+          RepairRequest.Finalize _ ->
           Optional.of("only its own nodes may change a database");
     };
   }

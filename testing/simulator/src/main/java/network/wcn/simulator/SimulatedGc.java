@@ -127,7 +127,7 @@ final class SimulatedGc {
                       .toList())
               ? gc.status()
               : new RepairReply.Failed("the disk is full");
-      case RepairRequest.RepairNow _, RepairRequest.Rebuild _ ->
+      case RepairRequest.RepairNow _, RepairRequest.Rebuild _, RepairRequest.Finalize _ ->
           throw new IllegalStateException("no simulated node sends " + request);
     };
   }

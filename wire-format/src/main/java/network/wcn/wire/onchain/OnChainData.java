@@ -8,6 +8,7 @@ import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.CorruptedOperator;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.wire.MalformedMessageException;
 
 /**
@@ -44,5 +45,10 @@ public final class OnChainData implements ContractDataReader {
     } catch (MalformedMessageException e) {
       throw new IllegalArgumentException("the network's settings: " + e.getMessage(), e);
     }
+  }
+
+  @Override
+  public NetworkReleases releases(ContractSettings settings) {
+    return ReleaseSettings.in(settings);
   }
 }

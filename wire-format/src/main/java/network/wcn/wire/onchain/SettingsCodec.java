@@ -37,6 +37,7 @@ public final class SettingsCodec {
   static final int SEALED_PLAN = 19;
   private static final int MAX_TTL = 20;
   static final int QUOTAS = 21;
+  static final int RELEASES = 22;
 
   private SettingsCodec() {}
 

@@ -87,15 +87,15 @@ public final class GcStateCodec {
         in.u64());
   }
 
-  /** Ends a file or message that contains {@code history}. Release 0.6.0 ignores this part. */
-  static void writeFetchTimes(PostcardWriter out, RepairHistory history) {
+  /** Release 0.6.0 ignores this part of the file. */
+  private static void writeFetchTimes(PostcardWriter out, RepairHistory history) {
     if (history.peers().values().stream().anyMatch(peer -> peer.fetchedSeconds() != 0)) {
       history.peers().values().forEach(peer -> out.u64(peer.fetchedSeconds()));
     }
   }
 
   /** Reads what {@link #writeFetchTimes} has written, if anything. */
-  static RepairHistory withFetchTimes(PostcardReader in, RepairHistory history) {
+  private static RepairHistory withFetchTimes(PostcardReader in, RepairHistory history) {
     if (in.remaining() == 0) {
       return history;
     }

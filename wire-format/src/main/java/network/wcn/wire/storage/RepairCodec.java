@@ -6,6 +6,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
@@ -35,7 +36,8 @@ public final class RepairCodec {
           RepairRequest.Store.class,
           RepairRequest.CheckIn.class,
           RepairRequest.RepairNow.class,
-          RepairRequest.Rebuild.class);
+          RepairRequest.Rebuild.class,
+          RepairRequest.Finalize.class);
   private static final List<Class<? extends RepairReply>> REPLIES =
       List.of(
           RepairReply.Status.class,
@@ -75,8 +77,9 @@ public final class RepairCodec {
           out.u64(node.generation());
           out.option(node.history(), GcStateCodec::writeHistory);
           writeProgress(out, node.progress());
-          node.history().ifPresent(history -> GcStateCodec.writeFetchTimes(out, history));
+          RepairTrailer.of(node.history(), node.releases()).write(out);
         }
+        case RepairRequest.Finalize(Release release) -> out.u32(release.number());
       }
     });
   }
@@ -91,7 +94,8 @@ public final class RepairCodec {
       case 4 -> new RepairRequest.Store(readRows(in));
       case 5 -> readCheckIn(in);
       case 6 -> new RepairRequest.RepairNow();
-      default -> new RepairRequest.Rebuild();
+      case 7 -> new RepairRequest.Rebuild();
+      default -> new RepairRequest.Finalize(RepairTrailer.readRelease(in));
     };
   }
 
@@ -101,12 +105,9 @@ public final class RepairCodec {
     long generation = in.u64();
     Optional<RepairHistory> history = in.option(GcStateCodec::readHistory);
     RepairProgress progress = readProgress(in);
+    RepairTrailer trailer = RepairTrailer.read(in);
     return new RepairRequest.CheckIn(
-        id,
-        isConnected,
-        generation,
-        history.map(known -> GcStateCodec.withFetchTimes(in, known)),
-        progress);
+        id, isConnected, generation, history.map(trailer::addTo), progress, trailer.releases());
   }
 
   public static Bytes encodeReply(RepairReply reply) {
@@ -121,7 +122,7 @@ public final class RepairCodec {
           writeProgress(out, status.progress());
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
-          GcStateCodec.writeFetchTimes(out, status.history());
+          RepairTrailer.of(Optional.of(status.history()), status.releases()).write(out);
         }
         case RepairReply.Hashes hashes -> {
           GcStateCodec.writeMap(out, hashes.sums(), PostcardWriter::u64);
@@ -165,13 +166,15 @@ public final class RepairCodec {
     RepairProgress progress = readProgress(in);
     DatabaseGc.Health health = HEALTH.get(in.variant(HEALTH.size()));
     boolean isCallerLeader = in.bool();
+    RepairTrailer trailer = RepairTrailer.read(in);
     return new RepairReply.Status(
         generation,
         forgottenBySeconds,
-        GcStateCodec.withFetchTimes(in, history),
+        trailer.addTo(history),
         progress,
         health,
-        isCallerLeader);
+        isCallerLeader,
+        trailer.releases());
   }
 
   private static void writeRange(PostcardWriter out, RepairRange range) {

@@ -15,6 +15,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
@@ -66,7 +68,9 @@ class RepairCodecTest {
             "06",
             new RepairRequest.RepairNow(),
             "07",
-            new RepairRequest.Rebuild())
+            new RepairRequest.Rebuild(),
+            "08bc05",
+            new RepairRequest.Finalize(new Release(0, 7, 0)))
         .forEach((hex, request) -> {
           assertEquals(hex, RepairCodec.encodeRequest(request).toHex());
           assertEquals(request, RepairCodec.decodeRequest(Bytes.fromHex(hex)));
@@ -117,8 +121,9 @@ class RepairCodecTest {
     RepairReply status =
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
     GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(history));
-    Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + "09");
-    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + "09");
+    String trailer = "f757434e0103" + "0109" + "00";
+    Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
+    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + trailer);
     Bytes file =
         Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
 
@@ -128,6 +133,35 @@ class RepairCodecTest {
     assertEquals(status, RepairCodec.decodeReply(reply));
     assertEquals(file, GcStateCodec.encode(state));
     assertEquals(state, GcStateCodec.decode(file));
+  }
+
+  @Test
+  void aStatusNamesTheInstalledAndTheFinalizedRelease() {
+    RepairReply status =
+        new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.OK, true)
+            .withReleases(
+                new ServerReleases(new Release(0, 7, 1), Optional.of(new Release(0, 7, 0))));
+    Bytes reply =
+        Bytes.fromHex(
+            "fe000304"
+                + HISTORY_HEX
+                + "ac02020001"
+                + "f757434e0108"
+                + "0100"
+                + "01bd05"
+                + "01bc05");
+
+    assertEquals(reply, RepairCodec.encodeReply(status));
+    assertEquals(status, RepairCodec.decodeReply(reply));
+  }
+
+  @Test
+  void theRunThatNodesAppendIsNotTakenForAFetchTime() {
+    RepairRequest checkIn = new RepairRequest.CheckIn(9, true, 3, Optional.of(HISTORY), PROGRESS);
+
+    Bytes sent = InstanceCodec.withRun(RepairCodec.encodeRequest(checkIn), 0x0102030405060708L);
+
+    assertEquals(checkIn, RepairCodec.decodeRequest(sent));
   }
 
   @Test

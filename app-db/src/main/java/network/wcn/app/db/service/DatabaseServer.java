@@ -31,6 +31,7 @@ import network.wcn.app.db.damage.SelfRepair;
 import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.DiskSpace;
+import network.wcn.app.db.store.FinalizedFile;
 import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
@@ -40,6 +41,7 @@ import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
 import network.wcn.app.db.switching.SwitchService;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -120,6 +122,11 @@ public final class DatabaseServer {
     lifecycle.onClose("disk watchdog", disk);
     disk.start(settings.storage().directory());
     requireServable();
+    FinalizedFile finalized =
+        new FinalizedFile(settings.storage().directory(), BuildVersion.current().release());
+    metrics.gauge(
+        "wcn_db_finalized_release",
+        () -> finalized.releases().finalized().map(Release::number).orElse(0));
     SelfRepair repair =
         new SelfRepair(engine, settings.storage(), watch, readiness, metrics, clock, ticker);
     RestorableStore store = openStore(repair::open);
@@ -195,7 +202,7 @@ public final class DatabaseServer {
             ticker,
             DatabaseService.metricsIn(metrics));
     RepairRequests repairs =
-        new RepairRequests(storage, store, gc, committer, signatures, live::isUnderWay);
+        new RepairRequests(storage, store, gc, finalized, committer, signatures, live::isUnderWay);
     lifecycle.onClose("repairs", repairs);
     GuardedService guarded = new GuardedService(repairs, guard);
     lifecycle.onClose("claims", guarded);

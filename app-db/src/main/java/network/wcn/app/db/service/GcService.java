@@ -129,6 +129,10 @@ final class GcService {
     return TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - startNanos);
   }
 
+  boolean hasReferenceOrigin() {
+    return origin.get().isRecent(clock.unixSeconds());
+  }
+
   synchronized GcState state() {
     return gc.state();
   }

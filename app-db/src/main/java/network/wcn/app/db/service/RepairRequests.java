@@ -9,6 +9,9 @@ import java.util.concurrent.Executors;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import network.wcn.app.base.lifecycle.EntryPoint;
+import network.wcn.app.base.lifecycle.TooOldException;
+import network.wcn.app.db.store.FinalizedFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
@@ -17,6 +20,8 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
@@ -36,7 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the requests of full repair, and passes all other calls on.
+ * Answers the requests of full repair, which also carry the finalized release, and passes all other
+ * calls on.
  *
  * @see "docs/internals/protocol.md#full-repair"
  */
@@ -48,6 +54,7 @@ final class RepairRequests implements RpcService, AutoCloseable {
   private final RpcService storage;
   private final RestorableStore store;
   private final GcService gc;
+  private final FinalizedFile finalized;
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
   private final BooleanSupplier isSwitching;
@@ -62,12 +69,14 @@ final class RepairRequests implements RpcService, AutoCloseable {
       RpcService storage,
       RestorableStore store,
       GcService gc,
+      FinalizedFile finalized,
       GroupCommitter committer,
       SignatureGuard signatures,
       BooleanSupplier isSwitching) {
     this.storage = storage;
     this.store = store;
     this.gc = gc;
+    this.finalized = finalized;
     this.committer = committer;
     this.signatures = signatures;
     this.isSwitching = isSwitching;
@@ -108,7 +117,9 @@ final class RepairRequests implements RpcService, AutoCloseable {
   private void serve(InboundCall call, RepairRequest request) {
     switch (request) {
       case RepairRequest.GetStatus _ -> answer(call, gc.status());
-      case RepairRequest.CheckIn node -> answer(call, gc.checkIn(node));
+      case RepairRequest.CheckIn node -> checkIn(call, node);
+      case RepairRequest.Finalize(Release release) ->
+          threads.execute(FatalErrors.reporting(() -> answer(call, finalizeAt(release))));
       case RepairRequest.RepairNow _ -> answer(call, gc.requestRepair());
       case RepairRequest.Begin _ -> answer(call, ifComplete(gc::status));
       case RepairRequest.Hash hash -> answerLater(call, () -> scan.hash(hash));
@@ -118,8 +129,40 @@ final class RepairRequests implements RpcService, AutoCloseable {
     }
   }
 
-  private static void answer(InboundCall call, RepairReply reply) {
-    call.answer(RepairCodec.encodeReply(reply));
+  private void checkIn(InboundCall call, RepairRequest.CheckIn node) {
+    node.releases()
+        .flatMap(ServerReleases::finalized)
+        .filter(release -> !finalized.releases().finalizing(release).equals(finalized.releases()))
+        .ifPresent(release -> threads.execute(FatalErrors.reporting(() -> follow(release))));
+    // A node of 0.6.0 would fetch values whose tombstones have stayed with the reference.
+    boolean isUnsafe = node.releases().isEmpty() && gc.hasReferenceOrigin();
+    answer(call, isUnsafe ? new RepairReply.Unsupported() : gc.checkIn(node));
+  }
+
+  /** Follows the network's finalized release, and ends the server if it is too old for that. */
+  private void follow(Release release) {
+    try {
+      finalized.finalizeAt(release);
+    } catch (TooOldException e) {
+      EntryPoint.fail(e);
+    }
+  }
+
+  private RepairReply finalizeAt(Release release) {
+    try {
+      finalized.finalizeAt(release);
+      return gc.status();
+    } catch (TooOldException _) {
+      return new RepairReply.Failed("it runs a release before " + release);
+    }
+  }
+
+  private void answer(InboundCall call, RepairReply reply) {
+    call.answer(
+        RepairCodec.encodeReply(
+            reply instanceof RepairReply.Status status
+                ? status.withReleases(finalized.releases())
+                : reply));
   }
 
   private void answerLater(InboundCall call, Supplier<RepairReply> work) {

@@ -20,6 +20,7 @@ import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.service.status.ClusterMetricsPage;
@@ -70,6 +71,8 @@ interface NodeParts {
   AntiEntropy antiEntropy();
 
   RepairService repair();
+
+  ReleaseMonitor releases();
 
   CoordinatorService coordinator();
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -69,6 +70,8 @@ public final class NodeServer {
 
   private void followCluster(NodeParts parts, Lifecycle lifecycle) {
     ClusterTracker tracker = parts.tracker();
+    parts.releases().start(tracker, EntryPoint::fail);
+    parts.releases().export(metrics);
     parts.keyGuard().check(tracker);
     DisputedNodes disputes = parts.disputes();
     ClusterLinks links = parts.links();

@@ -5,6 +5,7 @@ import dagger.Provides;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import javax.inject.Singleton;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -26,6 +27,7 @@ import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeFeatures;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.repair.RepairRelay;
 import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.transfer.DataRelay;
@@ -167,7 +169,10 @@ final class ServicesModule {
   static ClusterService cluster(
       Lifecycle lifecycle, ClientAccess access, ClusterTracker tracker, DatabaseLinks database) {
     ClusterService service =
-        new ClusterService(tracker, access::isClient, new NodeFeatures(database.operations()));
+        new ClusterService(
+            tracker,
+            access::isClient,
+            new NodeFeatures(BuildVersion.current().release(), database.operations()));
     lifecycle.onDrain(
         "event-streams",
         _ -> {
@@ -181,6 +186,7 @@ final class ServicesModule {
   @Singleton
   static RepairService repair(
       MigrationService migration,
+      ReleaseMonitor releases,
       PrometheusMetrics metrics,
       WallClock clock,
       Ticker ticker,
@@ -198,6 +204,7 @@ final class ServicesModule {
             database.bulk(),
             coordinator::startRepair,
             database.hints()::onCheckIn,
+            releases::releases,
             migration::viewEvidence,
             clockCheck,
             clock,

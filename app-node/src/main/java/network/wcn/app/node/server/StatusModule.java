@@ -3,6 +3,7 @@ package network.wcn.app.node.server;
 import dagger.Module;
 import dagger.Provides;
 import javax.inject.Singleton;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.metrics.PrometheusMetrics;
@@ -14,6 +15,7 @@ import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.rewards.OpenNetworkStatus;
 import network.wcn.app.node.service.rewards.RewardsPoller;
 import network.wcn.app.node.service.status.ClusterMetricsPage;
@@ -102,14 +104,27 @@ final class StatusModule {
 
   @Provides
   @Singleton
+  static ReleaseMonitor releases(ClusterTracker tracker) {
+    return new ReleaseMonitor(BuildVersion.current().release(), tracker);
+  }
+
+  @Provides
+  @Singleton
   static StatusPage status(
       PeerId self,
       ClusterTracker tracker,
       OwnOperator operator,
       MigrationService migration,
-      MaintenanceReminder maintenance) {
+      MaintenanceReminder maintenance,
+      ReleaseMonitor releases) {
     return new StatusPage(
-        self, operator::slotIn, tracker, migration::progress, migration::replicaPhase, maintenance);
+        self,
+        operator::slotIn,
+        tracker,
+        migration::progress,
+        migration::replicaPhase,
+        maintenance,
+        releases);
   }
 
   @Provides

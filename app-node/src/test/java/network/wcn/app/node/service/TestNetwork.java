@@ -11,6 +11,7 @@ import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.auth.ClientList;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.status.MaintenanceReminder;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationProgress;
@@ -33,6 +34,7 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
@@ -151,7 +153,8 @@ public final class TestNetwork {
         this::view,
         () -> MigrationProgress.NONE,
         () -> ReplicaPhase.COMPLETE,
-        new MaintenanceReminder(this::view, Ticker.system(), Metrics.none()));
+        new MaintenanceReminder(this::view, Ticker.system(), Metrics.none()),
+        new ReleaseMonitor(new Release(0, 7, 0), this::view));
   }
 
   /** Returns what a node of an operator asks others with; it stands for its database, too. */

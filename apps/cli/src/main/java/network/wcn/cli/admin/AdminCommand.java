@@ -38,6 +38,7 @@ public final class AdminCommand extends ContractCommandGroup {
         MigrationCommand.class,
         MaintenanceCommand.class,
         SettingsCommand.class,
+        ReleaseCommand.class,
         OwnershipCommand.class,
         VotersCommand.class,
         ExportCommand.class,

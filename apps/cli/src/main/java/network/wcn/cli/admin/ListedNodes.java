@@ -6,6 +6,7 @@ import java.util.stream.Gatherers;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.client.NodeProbe;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 
 /** Asks all nodes of some operators the same question at once. */
@@ -48,7 +49,12 @@ final class ListedNodes {
                 session.at(slot).orElseThrow().nodes().stream()
                     .map(node -> new Node(slot, session.label(slot), node)))
             .toList();
-    try (NodeProbe probe = NodeProbe.open(session.view())) {
+    return ask(session.view(), nodes, question);
+  }
+
+  /** Returns the answers that are not empty, in the order of {@code nodes}. */
+  static <T> List<T> ask(ContractView view, List<Node> nodes, Question<T> question) {
+    try (NodeProbe probe = NodeProbe.open(view)) {
       return nodes.stream()
           .gather(
               Gatherers.mapConcurrent(MAX_CONCURRENT_PROBES, node -> ask(probe, node, question)))

@@ -11,7 +11,9 @@ import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.onchain.KeyspaceCalls;
+import network.wcn.wire.onchain.ReleaseSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,14 +98,17 @@ final class MigrationCommand extends CommandGroup {
         if (!areClientsUpgraded) {
           PlacementSupport.requireNoClients(session);
         }
-        PlacementSupport.requireNodes(session, isForced);
+        new ReleaseCheck(ReleaseRequirement.PLACEMENTS, isForced)
+            .require(session, ReleaseCheck.allSlots(session), "placements");
       }
-      if (session.settings().allowsLongLifetimes()) {
-        SlotMask members = session.view().newestKeyspace().operators();
-        LifetimeSupport.require(
-            session,
-            change.after().slots().stream().filter(slot -> !members.contains(slot)).toList());
-      }
+      SlotMask members = session.view().newestKeyspace().operators();
+      List<Integer> joiners =
+          change.after().slots().stream().filter(slot -> !members.contains(slot)).toList();
+      ReleaseRequirement.ofMembers(
+              session.settings(), ReleaseSettings.in(session.view().settings()))
+          .ifPresent(requirement ->
+              new ReleaseCheck(requirement, /* mayBeDown= */ false)
+                  .require(session, joiners, "joining this network"));
       if (!isForced) {
         OperatorReadiness.require(session, change.after().slots(), known);
       }

@@ -12,6 +12,7 @@ import network.wcn.cli.contract.DurationText;
 import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.onchain.SettingsCodec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,7 +55,8 @@ final class SettingsCommand extends CommandGroup {
             .wrongUsage("nothing to change: the settings already have these values");
       }
       if (maxTtl.isPresent() && SettingsCodec.decode(changed).allowsLongLifetimes()) {
-        LifetimeSupport.require(session, PlacementSupport.occupied(session));
+        new ReleaseCheck(ReleaseRequirement.LONG_TTLS, /* mayBeDown= */ false)
+            .require(session, ReleaseCheck.allSlots(session), "TTLs over 30 days");
       }
       if (settings.switchesVerifiedNamespacesOn() && !contract.voters().isEmpty()) {
         contract

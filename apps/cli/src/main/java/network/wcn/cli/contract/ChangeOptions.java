@@ -135,6 +135,7 @@ public final class ChangeOptions extends ContractOptions {
               .anyMatch(slot -> slot.filter(new OperatorEntry(id, data)::equals).isPresent());
       case ContractCall.SetMaintenance(boolean isRunning) ->
           isRunning && session.view().maintenance().equals(Optional.of(session.account()));
+      case ContractCall.UpdateSettings(var settings) -> settings.equals(session.view().settings());
       default -> false;
     };
   }

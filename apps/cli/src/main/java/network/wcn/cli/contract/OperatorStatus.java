@@ -3,6 +3,7 @@ package network.wcn.cli.contract;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Printable;
+import network.wcn.app.base.doctor.ReleaseAdvice;
 import network.wcn.domain.identity.OperatorId;
 
 /**
@@ -70,6 +72,9 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     if (page.has("regions")) {
       json.set("regions", page.get("regions"));
     }
+    if (page.has(ReleaseAdvice.MEMBER)) {
+      json.set(ReleaseAdvice.MEMBER, page.get(ReleaseAdvice.MEMBER));
+    }
     json.set("migration", page.path("migration"));
     json.set("maintenance", page.path("maintenance"));
     if (open().isOpen()) {
@@ -121,6 +126,12 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
                 size(database().path("free_bytes")),
                 balance().map(ether -> ether + " ether").orElse(hasAccount() ? "set" : "unknown")));
     lines.add(migration());
+    new ReleaseAdvice(page)
+        .toFinalize()
+        .map(
+            "all servers run %s, which the owner can finalize with wcn admin release finalize"
+                ::formatted)
+        .ifPresent(lines::add);
     lines.addAll(regions());
     return lines;
   }
@@ -245,6 +256,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
     } else if (balance().orElse(MIN_ETHER) < MIN_ETHER) {
       next.add("send some ether to " + operator.path("id").asText() + ": it pays for migrations");
     }
+    new ReleaseAdvice(page).upgradeOf(operator, Instant.now()).ifPresent(next::add);
     versions.remove("");
     if (versions.size() > 1) {
       next.add("upgrade: your servers run different versions: " + String.join(" and ", versions));

@@ -3,13 +3,18 @@ package network.wcn.cli.open;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.CommandGroup;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.input.TypedAddress;
+import network.wcn.cli.admin.ReleaseCommand;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.NamedAddress;
+import network.wcn.cli.contract.RequiredReleaseOptions;
 import network.wcn.cli.contract.SettingsOptions;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;
@@ -29,6 +34,8 @@ import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.open.Exit;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.wire.onchain.ReleaseSettings;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IFactory;
@@ -95,6 +102,48 @@ final class ProposeCommand extends CommandGroup implements Proposing {
           ContractSettings next = change.output().checked(() -> options.applyTo(old));
           return next.equals(old) ? List.of() : List.of(new OpenCall.UpdateClusterSettings(next));
         });
+  }
+
+  @Command(
+      name = "require-release",
+      description = "Proposes to announce that operators must install a release by a date.")
+  void requireRelease(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Mixin RequiredReleaseOptions options) {
+    Optional<NetworkReleases.Required> required = options.required(change.output());
+    propose(
+        change, incentives, session -> releaseCalls(session, old -> old.withRequired(required)));
+  }
+
+  @Command(
+      name = "finalize-release",
+      description = {
+        "Proposes to enable the formats and features of this release. That cannot be undone.",
+        "It first checks that all nodes and databases run it."
+      })
+  void finalizeRelease(
+      @Mixin ChangeOptions change,
+      @Mixin IncentiveOptions incentives,
+      @Option(names = "--force", description = ReleaseCommand.FORCE) boolean isForced) {
+    propose(
+        change,
+        incentives,
+        session -> {
+          change.runAt(
+              session.open().cluster(), cluster -> ReleaseCommand.checkMembers(cluster, isForced));
+          return releaseCalls(session, old -> old.finalizing(BuildVersion.current().release()));
+        });
+  }
+
+  private static List<IncentiveCall> releaseCalls(
+      IncentiveSession session, UnaryOperator<NetworkReleases> edit) {
+    ContractSettings settings = session.open().roster().cluster().settings();
+    NetworkReleases old = ReleaseSettings.in(settings);
+    NetworkReleases next = edit.apply(old);
+    return next.equals(old)
+        ? List.of()
+        : List.of(new OpenCall.UpdateClusterSettings(ReleaseSettings.appliedTo(settings, next)));
   }
 
   @Command(name = "voting", description = "Proposes new voting rules.")

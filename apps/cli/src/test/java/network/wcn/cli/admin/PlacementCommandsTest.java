@@ -17,6 +17,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.cli.ContractFixture;
+import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
@@ -38,7 +39,7 @@ class PlacementCommandsTest {
   private static final List<String> REGIONS = List.of("eu", "us", "ap");
 
   private final ContractFixture network = new ContractFixture();
-  private final ProbedNode node = new ProbedNode(network::view, true);
+  private final ProbedNode node = new ProbedNode(network::view, ClusterMethod.PLACEMENT_FEATURE);
 
   @TempDir private Path directory = Path.of("");
 
@@ -158,11 +159,11 @@ class PlacementCommandsTest {
 
   @Test
   void aNodeThatKnowsNoPlacementStopsTheOwnerEvenIfItHoldsNoData() {
-    try (ProbedNode reference = new ProbedNode(network::view, false)) {
+    try (ProbedNode reference = new ProbedNode(network::view)) {
       network.update(network.readable(6).withNodes(List.of(node.endpoint(), reference.endpoint())));
 
       assertRefused(
-          reference.endpoint().primaryPort() + " does not support placements",
+          reference.endpoint().primaryPort() + " runs the reference or a release before 0.3.0",
           "admin migration start --replicas 3 --clients-upgraded --force --yes");
     }
   }

@@ -12,6 +12,8 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.release.FeatureList;
+import network.wcn.domain.release.Release;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.PeerClass;
@@ -30,13 +32,14 @@ final class ProbedNode implements RpcService, AutoCloseable {
 
   private final SecretKey key = SecretKey.random();
   private final RpcTransport transport = QuicTransports.open(key);
-  private final boolean knowsPlacement;
+  private volatile List<String> features;
   private final int port;
   private volatile Supplier<ContractView> view;
 
-  ProbedNode(Supplier<ContractView> view, boolean knowsPlacement) {
+  /** A node without features behaves like the reference, which does not know the request. */
+  ProbedNode(Supplier<ContractView> view, String... features) {
     this.view = view;
-    this.knowsPlacement = knowsPlacement;
+    this.features = List.of(features);
     ServerSettings settings =
         new ServerSettings(
             "primary", 0, TIMEOUT, LIMIT, LIMIT, LIMIT, LIMIT, TIMEOUT, Priority.HIGH);
@@ -49,6 +52,10 @@ final class ProbedNode implements RpcService, AutoCloseable {
   NodeEndpoint endpoint() {
     return new NodeEndpoint(
         key.peerId(), Ipv4Address.parse("127.0.0.1"), Optional.empty(), port, port);
+  }
+
+  void upgradeTo(Release release) {
+    features = FeatureList.of(release, Optional.of(release));
   }
 
   /** Serves from the present view from now on, whatever the contract says later. */
@@ -71,8 +78,8 @@ final class ProbedNode implements RpcService, AutoCloseable {
   public void serve(InboundCall call) {
     if (call.method().equals(ClusterMethod.GET_CLUSTER_VIEW)) {
       call.answer(ClusterJson.VIEW.encode(new ApiResult.Ok<>(view.get())));
-    } else if (knowsPlacement) {
-      call.answer(ClusterJson.FEATURES.encode(List.of(ClusterMethod.PLACEMENT_FEATURE)));
+    } else if (!features.isEmpty()) {
+      call.answer(ClusterJson.FEATURES.encode(features));
     } else {
       call.fail();
     }

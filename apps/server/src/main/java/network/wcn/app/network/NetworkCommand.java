@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
       ReplaceCommand.class,
       MoveCommand.class,
       RotateCommand.class,
+      FinalizeCommand.class,
       PullCommand.class,
       BackupCommand.class,
       RestoreCommand.class,

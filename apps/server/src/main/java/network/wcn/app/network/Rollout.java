@@ -2,7 +2,6 @@ package network.wcn.app.network;
 
 import java.io.IOException;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,19 +11,22 @@ import network.wcn.app.network.folder.Instructions;
 import network.wcn.app.network.health.MachineHealth;
 import network.wcn.app.network.health.MigrationProgress;
 import network.wcn.app.network.plan.ContractContent;
+import network.wcn.app.network.plan.Findings;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.app.network.running.VoterChange;
-import network.wcn.client.NodeProbe;
-import network.wcn.domain.api.ClusterMethod;
+import network.wcn.cli.admin.ReleaseCheck;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
-import network.wcn.port.rpc.LinkException;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.onchain.KeyspaceCalls;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -32,8 +34,6 @@ import network.wcn.wire.onchain.SettingsCodec;
  * does only what is missing, so all can be repeated.
  */
 record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) {
-  private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
-
   /** Makes the view list every machine that stays, at its present address. */
   void listMachines() {
     plan.inStage(Machine.Stage.ADDING).forEach(network::add);
@@ -49,29 +49,17 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
   void awaitReady(List<Machine> machines) {
     BigInteger version = network.view().version();
     options.await(() -> MachineHealth.firstNotReady(MachineHealth.of(machines), version));
-    if (SettingsCodec.decode(network.view().settings()).allowsLongLifetimes()) {
-      options.await(() -> firstOfEarlierRelease(machines));
-    }
+    ContractSettings settings = network.view().settings();
+    ReleaseRequirement.ofMembers(SettingsCodec.decode(settings), ReleaseSettings.in(settings))
+        .ifPresent(requirement -> options.await(() -> firstTooOld(machines, requirement)));
   }
 
-  private Optional<String> firstOfEarlierRelease(List<Machine> machines) {
-    try (NodeProbe probe = NodeProbe.open(network.view())) {
-      for (Machine machine : machines) {
-        if (!probe
-            .features(machine.node(), PROBE_TIMEOUT)
-            .contains(ClusterMethod.LONG_LIFETIMES_FEATURE)) {
-          return Optional.of(
-              machine.host()
-                  + ": needs 0.5.0 or later, since records of this network may live for more than 30 days");
-        }
-      }
-      return Optional.empty();
-    } catch (LinkException fault) {
-      return Optional.of("a node is unreachable: " + fault.getMessage());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new CommandException("interrupted while querying the nodes", e);
-    }
+  private Optional<String> firstTooOld(List<Machine> machines, ReleaseRequirement requirement) {
+    Findings found = network.findings();
+    List<NodeOperator> operators =
+        machines.stream().flatMap(machine -> found.operator(machine).stream()).toList();
+    return new ReleaseCheck(requirement, /* mayBeDown= */ false)
+        .problems(found.view(), operators).stream().findFirst();
   }
 
   /**

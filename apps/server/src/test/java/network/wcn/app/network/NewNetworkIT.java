@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -93,6 +94,16 @@ class NewNetworkIT {
     try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
       assertEquals(Optional.of("hello"), client.records().getString("greeting"));
     }
+  }
+
+  @Test
+  void aNewNetworkAndItsDatabasesStartWithTheInstalledReleaseFinalized() throws IOException {
+    String release = BuildVersion.current().release().withoutPatch().toString();
+
+    assertEquals(
+        release, machines.network("status --json").json().path("finalized_release").asText());
+    assertTrue(machines.network("finalize").done().contains(release + " is finalized already"));
+    await().until(() -> Files.exists(directory.resolve("127.0.0.1/data/db/FINALIZED")));
   }
 
   @Test

@@ -24,10 +24,13 @@ import network.wcn.app.network.plan.SealedPlan;
 import network.wcn.app.network.running.Restoration;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.usage.ClientQuota;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.onchain.QuotaSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -83,12 +86,14 @@ class RestoreCommandTest {
             .clients()
             .getFirst()
             .withLimits(1000, 50);
+    NetworkReleases finalized = NetworkReleases.NONE.finalizing(new Release(0, 7, 0));
     ContractView lost =
         ContractContent.genesis(
                 plan,
                 1,
                 NetworkSettings.DEFAULTS,
                 new Quotas(List.of(limited)),
+                finalized,
                 machine -> ContractContent.operator(plan, machine))
             .view();
 
@@ -96,6 +101,7 @@ class RestoreCommandTest {
         new Restoration(Findings.of(lost, plan), plan, 1, false).genesis().view();
 
     assertThat(QuotaSettings.in(restored.settings()).clients()).contains(limited);
+    assertThat(ReleaseSettings.in(restored.settings())).isEqualTo(finalized);
   }
 
   @Test

@@ -4,7 +4,7 @@ import java.util.List;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -43,8 +43,8 @@ public abstract sealed class Coordination
       return new OverwritingCoordination(write, context);
     }
     if (operation instanceof Operation.CompareAndSet request) {
-      // Longer TTLs can be enabled only while no server runs the reference.
-      boolean excludesReference = view.settings().maxTtl().compareTo(TimeToLive.MAX) > 0;
+      boolean excludesReference =
+          ReleaseRequirement.ofMembers(view.settings(), view.releases()).isPresent();
       return new ConditionalCoordination(request, context, excludesReference);
     }
     return operation instanceof Operation.ListKeys list

@@ -3,28 +3,34 @@ package network.wcn.app.node.service.membership;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.api.ClusterMethod;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.release.FeatureList;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseRequirement;
+import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.CallHandler;
 import network.wcn.port.rpc.InboundCall;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.json.ClusterJson;
+import network.wcn.wire.storage.RepairCodec;
 import network.wcn.wire.storage.StorageCodec;
 
-/**
- * Tells what this node can do that not every node can. For some of it, its database has to be
- * asked.
- */
+/** Answers {@code get_features} with the {@link FeatureList} of this node and its database. */
 public final class NodeFeatures implements CallHandler {
-  /** A database that knows listings also keeps long lifetimes. */
+  /** Databases know listings since 0.5.0. Only those since 0.7.0 tell their release. */
   private static final Bytes PROBE =
       StorageCodec.encodeRequest(
           new StorageRequest(
@@ -34,33 +40,70 @@ public final class NodeFeatures implements CallHandler {
 
   private static final Bytes KNOWN =
       StorageCodec.encodeResponse(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
-  private static final Bytes OF_NODE =
-      ClusterJson.FEATURES.encode(List.of(ClusterMethod.PLACEMENT_FEATURE));
-  private static final Bytes OF_BOTH =
-      ClusterJson.FEATURES.encode(
-          List.of(ClusterMethod.PLACEMENT_FEATURE, ClusterMethod.LONG_LIFETIMES_FEATURE));
+  private static final Bytes GET_STATUS = RepairCodec.encodeRequest(new RepairRequest.GetStatus());
 
+  private final Release installed;
   private final OperatorLink database;
 
-  public NodeFeatures(OperatorLink database) {
+  public NodeFeatures(Release installed, OperatorLink database) {
+    this.installed = installed;
     this.database = database;
   }
 
   @Override
   public void serve(InboundCall call) {
-    database.call(
+    ask(
+        call,
         StorageMethod.GET_EXP,
         PROBE,
+        listing -> {
+          if (listing.filter(KNOWN::equals).isPresent()) {
+            askForRelease(call);
+          } else {
+            answer(call, Optional.empty());
+          }
+        });
+  }
+
+  private void askForRelease(InboundCall call) {
+    Release known = ReleaseRequirement.LONG_TTLS.release();
+    ask(
+        call,
+        StorageMethod.REPAIR_DATABASE,
+        GET_STATUS,
+        status -> answer(call, Optional.of(status.flatMap(NodeFeatures::releaseIn).orElse(known))));
+  }
+
+  private static Optional<Release> releaseIn(Bytes reply) {
+    try {
+      return RepairCodec.decodeReply(reply) instanceof RepairReply.Status status
+          ? status.releases().map(ServerReleases::installed)
+          : Optional.empty();
+    } catch (MalformedMessageException _) {
+      return Optional.empty();
+    }
+  }
+
+  private void answer(InboundCall call, Optional<Release> ofDatabase) {
+    call.answer(ClusterJson.FEATURES.encode(FeatureList.of(installed, ofDatabase)));
+  }
+
+  /** Gives {@code then} the database's response, or empty if there is none. */
+  private void ask(
+      InboundCall call, RpcMethod method, Bytes request, Consumer<Optional<Bytes>> then) {
+    database.call(
+        method,
+        request,
         call.deadline(),
         new OperatorLink.Listener() {
           @Override
           public void answered(Bytes response) {
-            call.answer(response.equals(KNOWN) ? OF_BOTH : OF_NODE);
+            then.accept(Optional.of(response));
           }
 
           @Override
           public void failed(ReplicaReply.Reason reason) {
-            call.answer(OF_NODE);
+            then.accept(Optional.empty());
           }
         });
   }

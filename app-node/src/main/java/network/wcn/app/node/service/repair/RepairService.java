@@ -18,6 +18,7 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.Neighbours;
@@ -46,6 +47,7 @@ public final class RepairService implements AutoCloseable {
   private final RpcLink database;
   private final Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead;
   private final Consumer<RepairReply> onReply;
+  private final Supplier<ServerReleases> releases;
   private final Supplier<ViewEvidence> viewEvidence;
   private final ClockCheck clockCheck;
   private final WallClock clock;
@@ -74,6 +76,7 @@ public final class RepairService implements AutoCloseable {
       RpcLink database,
       Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead,
       Consumer<RepairReply> onReply,
+      Supplier<ServerReleases> releases,
       Supplier<ViewEvidence> viewEvidence,
       ClockCheck clockCheck,
       WallClock clock,
@@ -84,6 +87,7 @@ public final class RepairService implements AutoCloseable {
     this.database = database;
     this.quorumRead = quorumRead;
     this.onReply = onReply;
+    this.releases = releases;
     this.viewEvidence = viewEvidence;
     this.clockCheck = clockCheck;
     this.clock = clock;
@@ -129,7 +133,8 @@ public final class RepairService implements AutoCloseable {
       if (isConfirmed) {
         current.onViewConfirmed();
       }
-      request = current.checkIn(replicas::reaches, clockCheck.isWrong());
+      request =
+          current.checkIn(replicas::reaches, clockCheck.isWrong()).withReleases(releases.get());
     }
     RepairReply reply = RepairCalls.ask(database, request, ticker);
     if (reply instanceof RepairReply.Status status) {

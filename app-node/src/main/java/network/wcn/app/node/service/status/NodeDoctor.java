@@ -17,6 +17,7 @@ import java.util.stream.Gatherers;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
+import network.wcn.app.base.doctor.ReleaseAdvice;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.lifecycle.StartException;
@@ -55,7 +56,7 @@ public final class NodeDoctor {
     this.self = adapters.settings().common().secretKey().peerId();
   }
 
-  /** Adds what the running node reports about rebuilding and repairing its database. */
+  /** Adds what the running node reports about its database and the required release. */
   public void examineRefill(Checkup checkup, String releaseCommand) {
     HttpPage.ofLocalPort(adapters.settings().common().metricsPort(), "/status", HttpPage.TIMEOUT)
         .map(NodeDoctor::json)
@@ -64,6 +65,7 @@ public final class NodeDoctor {
               .advice(releaseCommand)
               .ifPresent(advice -> checkup.require("refill", false, advice, ""));
           RepairAdvice.of(page).examine(checkup, "");
+          new ReleaseAdvice(page).examine(checkup, adapters.clock().now());
         });
   }
 

@@ -8,8 +8,10 @@ import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.base.doctor.ReleaseAdvice;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.transfer.MigrationProgress;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
@@ -31,6 +33,7 @@ public final class StatusPage {
   private final Supplier<MigrationProgress> progress;
   private final Supplier<ReplicaPhase> replica;
   private final MaintenanceReminder maintenance;
+  private final ReleaseMonitor releases;
 
   /**
    * Connects it to its parts.
@@ -44,13 +47,15 @@ public final class StatusPage {
       ViewSource views,
       Supplier<MigrationProgress> progress,
       Supplier<ReplicaPhase> replica,
-      MaintenanceReminder maintenance) {
+      MaintenanceReminder maintenance,
+      ReleaseMonitor releases) {
     this.self = self;
     this.ownSlot = ownSlot;
     this.views = views;
     this.progress = progress;
     this.replica = replica;
     this.maintenance = maintenance;
+    this.releases = releases;
   }
 
   HttpReply reply() {
@@ -77,6 +82,7 @@ public final class StatusPage {
     page.put("cluster_version", view.version());
     page.put("keyspace_version", Long.toUnsignedString(view.contract().keyspaceVersion()));
     page.put("replicas", view.primary().replicaCount());
+    page.set(ReleaseAdvice.MEMBER, releases.json());
     MigrationProgress own = progress.get();
     page.put("replica_state", replica.get().text());
     page.put("missing_shards", own.status().missing());

@@ -17,6 +17,7 @@ import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.release.Release;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkSettings;
@@ -55,7 +56,9 @@ class ClusterServiceTest {
           Metrics.none());
   private final ClusterService service =
       new ClusterService(
-          tracker, TestNetwork.access()::isClient, new NodeFeatures(OperatorLink.NOBODY));
+          tracker,
+          TestNetwork.access()::isClient,
+          new NodeFeatures(new Release(0, 7, 0), OperatorLink.NOBODY));
   private final FakeRpcNetwork rpc = new FakeRpcNetwork();
   private RpcLink link;
 

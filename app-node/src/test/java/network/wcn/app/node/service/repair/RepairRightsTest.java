@@ -8,6 +8,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairRequest;
@@ -46,6 +47,7 @@ class RepairRightsTest {
                 new RepairRequest.Store(List.of()),
                 new RepairRequest.Rebuild(),
                 new RepairRequest.RepairNow(),
+                new RepairRequest.Finalize(new Release(0, 7, 0)),
                 new RepairRequest.CheckIn(1, true, 1, Optional.empty(), RepairProgress.NONE)))
         .allMatch(request -> refusal(request, node, 1).isPresent());
   }

@@ -15,10 +15,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.node.service.TestNetwork;
+import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.transfer.MigrationProgress;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.domain.transfer.TransferSchedule;
@@ -41,7 +43,8 @@ class StatusPageTest {
             network::view,
             () -> progress,
             () -> ReplicaPhase.COMPLETE,
-            maintenance);
+            maintenance,
+            new ReleaseMonitor(new Release(0, 7, 0), network::view));
     return new ObjectMapper().readTree(page.reply().body().toUtf8());
   }
 

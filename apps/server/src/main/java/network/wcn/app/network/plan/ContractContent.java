@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
@@ -20,10 +21,12 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.QuotaSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /** Turns a {@link NetworkPlan} into what the voters keep: operators, and the first view. */
@@ -87,6 +90,7 @@ public final class ContractContent {
         replicas,
         NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED),
         Quotas.NONE,
+        NetworkReleases.NONE.finalizing(BuildVersion.current().release()),
         machine -> operator(plan, machine));
   }
 
@@ -96,13 +100,16 @@ public final class ContractContent {
       int replicas,
       NetworkSettings kept,
       Quotas quotas,
+      NetworkReleases releases,
       Function<Machine, NodeOperator> operatorOf) {
     ContractSettings settings =
         SealedPlan.appliedTo(
             new ContractSettings(
                 Math.max(MAX_OPERATOR_DATA_BYTES, kept.maxOperatorDataBytes()),
                 Math.min(NetworkPlan.MIN_MACHINES, plan.machines().size()),
-                QuotaSettings.appliedTo(SettingsCodec.encode(kept), quotas).extra()),
+                ReleaseSettings.appliedTo(
+                        QuotaSettings.appliedTo(SettingsCodec.encode(kept), quotas), releases)
+                    .extra()),
             plan);
     List<Machine> machines = plan.machines();
     List<OperatorEntry> operators =

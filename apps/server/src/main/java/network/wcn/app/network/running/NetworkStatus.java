@@ -3,6 +3,7 @@ package network.wcn.app.network.running;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigInteger;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.doctor.AwaitedReplicas;
+import network.wcn.app.base.doctor.ReleaseAdvice;
 import network.wcn.app.network.health.BackupStatus;
 import network.wcn.app.network.health.MachineHealth;
 import network.wcn.app.network.health.PageReader;
@@ -33,6 +35,7 @@ import network.wcn.cli.wiring.GroupAccess;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.port.cluster.ChainException;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * How all machines of a network are, and what to do next. It needs no majority of the voters.
@@ -142,6 +145,7 @@ public record NetworkStatus(
                             health.repair().laggards().stream())
                         .map(advice -> health.machine().host() + ": " + advice)),
             backups.problems(),
+            releaseAdvice(),
             plan.machines().stream()
                 .flatMap(machine ->
                     disk(machine).advice().stream().map(advice -> machine.host() + ": " + advice)),
@@ -150,6 +154,18 @@ public record NetworkStatus(
                 .map(_ -> RunningNetwork.OTHER_OWNER))
         .flatMap(Function.identity())
         .toList();
+  }
+
+  private Stream<String> releaseAdvice() {
+    ReleaseAdvice advice = new ReleaseAdvice(cluster);
+    Stream<String> upgrades =
+        plan.machines().stream()
+            .flatMap(machine ->
+                advice.upgradeOf(operator(machine), Instant.now()).stream()
+                    .map(upgrade -> machine.host() + ": " + upgrade));
+    String reminder =
+        "all machines run %s. When you no longer need to downgrade, run wcn network finalize";
+    return Stream.concat(upgrades, advice.toFinalize().map(reminder::formatted).stream());
   }
 
   private static Optional<String> unfinished(Machine machine) {
@@ -281,6 +297,9 @@ public record NetworkStatus(
         .put("healthy", isHealthy())
         .put("replicas", number(cluster.path("replicas")))
         .put("migration_runs", cluster.path("migration").isObject())
+        .put(
+            "finalized_release",
+            found.flatMap(all -> ReleaseSettings.in(all.view().settings()).finalized()))
         .put("has_majority", voters.hasMajority())
         .put("machines", machines.stream().map(this::json).toList())
         .put("clients", clients())

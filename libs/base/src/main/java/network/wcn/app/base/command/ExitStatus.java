@@ -18,7 +18,10 @@ public final class ExitStatus {
   /** Another process is using the database, try again later: EX_TEMPFAIL of sysexits.h. */
   public static final int BUSY = 75;
 
-  /** An environment variable is missing or wrong: EX_CONFIG of sysexits.h. */
+  /**
+   * An environment variable is missing or wrong, or the release is too old: EX_CONFIG of
+   * sysexits.h.
+   */
   public static final int WRONG_SETTINGS = 78;
 
   /** Servers may not run after a break-in. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Properties;
+import network.wcn.domain.release.Release;
 
 /** The version of the running program, which commands, metrics and backups show. */
 public record BuildVersion(String text) {
@@ -24,6 +25,10 @@ public record BuildVersion(String text) {
 
   public static BuildVersion ofNumber(long number) {
     return new BuildVersion(number / 10_000 + "." + number / 100 % 100 + "." + number % 100);
+  }
+
+  public Release release() {
+    return Release.ofNumber(Math.toIntExact(number()));
   }
 
   /** Returns the version as one number that grows: 1.2.3 is 10203. */

@@ -2,6 +2,7 @@ package network.wcn.app.base.lifecycle;
 
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.log.StandardError;
@@ -16,6 +17,7 @@ public final class EntryPoint {
   /** How long shutdown hooks may run after a failure. A half-started component may never close. */
   private static final Duration CLEANUP_TIMEOUT = Duration.ofSeconds(30);
 
+  private static final AtomicBoolean hasFailed = new AtomicBoolean();
   private static volatile int status = ExitStatus.DONE;
 
   private EntryPoint() {}
@@ -23,6 +25,15 @@ public final class EntryPoint {
   /** Runs {@code program}, and returns only if it throws nothing. */
   public static void run(Runnable program) {
     run(program, CLEANUP_TIMEOUT);
+  }
+
+  /**
+   * Ends a running server in order, as if its program had thrown {@code failure}. Does not block.
+   */
+  public static void fail(RuntimeException failure) {
+    if (!hasFailed.getAndSet(true)) {
+      Thread.ofPlatform().name("failure").start(() -> exit(failure, CLEANUP_TIMEOUT));
+    }
   }
 
   static void run(Runnable program, Duration cleanupTimeout) {
@@ -69,6 +80,10 @@ public final class EntryPoint {
     return switch (failure) {
       case ConfigurationException problems -> {
         out.println("Error: " + problems.getMessage());
+        yield ExitStatus.WRONG_SETTINGS;
+      }
+      case TooOldException _ -> {
+        out.println("Error: " + failure.getMessage());
         yield ExitStatus.WRONG_SETTINGS;
       }
       case StartException _ -> {

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Runs a server until a signal ends it, and sets the exit status.
  *
  * <p>SIGTERM, SIGINT and SIGHUP shut it down cleanly; further signals do nothing. The status is 0
- * after a signal, 78 for wrong settings, 86 if the machine's owner has forbidden servers ({@link
- * Lockdown}), and 1 if the server cannot start.
+ * after a signal, 78 for wrong settings or a release that is too old, 86 if the machine's owner has
+ * forbidden servers ({@link Lockdown}), and 1 if the server cannot start.
  */
 public final class ServerProcess {
   private static final Logger log = LoggerFactory.getLogger(ServerProcess.class);

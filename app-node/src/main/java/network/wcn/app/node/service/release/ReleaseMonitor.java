@@ -1,0 +1,90 @@
+package network.wcn.app.node.service.release;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.wcn.app.base.doctor.ReleaseAdvice;
+import network.wcn.app.base.lifecycle.TooOldException;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
+import network.wcn.port.metrics.Metrics;
+
+/** Compares this node's release with those in the cluster view, and shows them. */
+public final class ReleaseMonitor {
+  private final Release installed;
+  private final ViewSource views;
+
+  public ReleaseMonitor(Release installed, ViewSource views) {
+    this.installed = installed;
+    this.views = views;
+  }
+
+  /** Returns what this node tells its database. */
+  public ServerReleases releases() {
+    return releasesIn(views.view());
+  }
+
+  private ServerReleases releasesIn(ClusterView view) {
+    return new ServerReleases(installed, view.releases().finalized());
+  }
+
+  /**
+   * Checks the present view, and gives {@code whenTooOld} the reason if a later one finalizes a
+   * release after this node's.
+   *
+   * @throws TooOldException if the present view does
+   */
+  public void start(ClusterTracker tracker, Consumer<TooOldException> whenTooOld) {
+    Optional<TooOldException> problem = problemWith(tracker.view());
+    if (problem.isPresent()) {
+      throw problem.get();
+    }
+    tracker.follow((view, _) -> problemWith(view).ifPresent(whenTooOld));
+  }
+
+  private Optional<TooOldException> problemWith(ClusterView view) {
+    return Optional.of(releasesIn(view))
+        .filter(ServerReleases::isTooOld)
+        .map(releases -> new TooOldException("node", releases));
+  }
+
+  /** Registers the gauges, which are 0 for what is not set. */
+  public void export(Metrics metrics) {
+    metrics.gauge("wcn_node_finalized_release", () -> numberOf(releases().finalized()));
+    metrics.gauge(
+        "wcn_node_required_release",
+        () -> numberOf(required().map(NetworkReleases.Required::release)));
+    metrics.gauge(
+        "wcn_node_required_release_deadline_seconds",
+        () -> required().map(announced -> (double) announced.deadlineSeconds()).orElse(0.0));
+  }
+
+  private Optional<NetworkReleases.Required> required() {
+    return views.view().releases().required();
+  }
+
+  private static int numberOf(Optional<Release> release) {
+    return release.map(Release::number).orElse(0);
+  }
+
+  /** Returns the member of the status page that {@link ReleaseAdvice} reads. */
+  public ObjectNode json() {
+    Optional<NetworkReleases.Required> required = required();
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("installed", installed.toString())
+        .put("finalized", releases().finalized().map(Release::toString).orElse(null))
+        .put("required", required.map(announced -> announced.release().toString()).orElse(null))
+        .put(
+            "required_by",
+            required
+                .map(announced -> Instant.ofEpochSecond(announced.deadlineSeconds()).toString())
+                .orElse(null));
+  }
+}

@@ -1,0 +1,70 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.util.Optional;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.app.network.plan.Findings;
+import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.ReleaseCheck;
+import network.wcn.cli.admin.ReleaseCommand;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseRequirement;
+import network.wcn.wire.onchain.ReleaseSettings;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code wcn network finalize}. */
+@Command(
+    name = "finalize",
+    description = {
+      "Ends an upgrade, and enables the formats and features of this release. This cannot be undone.",
+      "It first checks that all machines run this release. Afterwards they cannot be downgraded."
+    })
+final class FinalizeCommand implements Runnable {
+  @Mixin private DirectoryOptions options = new DirectoryOptions();
+
+  @Option(names = "--force", description = ReleaseCommand.FORCE)
+  private boolean isForced;
+
+  @Override
+  public void run() {
+    Release release = BuildVersion.current().release().withoutPatch();
+    try (RunningNetwork network = options.connect()) {
+      boolean isNew = ReleaseSettings.in(network.view().settings()).canFinalize(release);
+      network.submitUntilDone(found -> callToFinalize(found, release));
+      saveView(network);
+      Release finalized = ReleaseSettings.in(network.view().settings()).finalized().orElseThrow();
+      options.answer(
+          "Release %s is finalized%s.".formatted(finalized, isNew ? "" : " already"),
+          new JsonObject().put("finalized", finalized).put("changed", isNew));
+    }
+  }
+
+  /** Checks the machines of the very view that the call changes. */
+  private Optional<ContractCall> callToFinalize(Findings found, Release release) {
+    ContractSettings settings = found.view().settings();
+    NetworkReleases releases = ReleaseSettings.in(settings);
+    if (!releases.canFinalize(release)) {
+      return Optional.empty();
+    }
+    new ReleaseCheck(ReleaseRequirement.toFinalize(release), isForced)
+        .require(found.view(), found.operators(), "finalizing");
+    return Optional.of(
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(settings, releases.finalizing(release))));
+  }
+
+  /** Voters may later be restored from the directory's copy, which must not undo the change. */
+  private void saveView(RunningNetwork network) {
+    try {
+      network.synchronize();
+    } catch (IOException e) {
+      options.warn("the directory could not be updated, so run wcn network pull: " + e);
+    }
+  }
+}

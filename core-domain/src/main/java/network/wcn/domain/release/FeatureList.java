@@ -1,0 +1,55 @@
+package network.wcn.domain.release;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.api.ClusterMethod;
+
+/**
+ * Writes and reads a node's answer to {@code get_features}, by which commands find out what it and
+ * its database run. Releases before 0.7.0 name no release, only two features.
+ */
+public final class FeatureList {
+  private static final String RELEASE_PREFIX = "release-";
+
+  private FeatureList() {}
+
+  /**
+   * Returns the list of a node.
+   *
+   * @param database a release that its database runs at least; empty if that is down, or runs the
+   *     reference or a release before 0.5.0
+   */
+  public static List<String> of(Release node, Optional<Release> database) {
+    List<String> features = new ArrayList<>(List.of(ClusterMethod.PLACEMENT_FEATURE));
+    if (database.isPresent()) {
+      features.add(ClusterMethod.LONG_LIFETIMES_FEATURE);
+      features.add(RELEASE_PREFIX + Collections.min(List.of(node, database.get())));
+    }
+    return features;
+  }
+
+  /** Returns a release that the node, and maybe its database too, is known to run at least. */
+  static Optional<Release> knownRelease(List<String> features, boolean includesDatabase) {
+    List<Release> known = new ArrayList<>();
+    if (!includesDatabase && features.contains(ClusterMethod.PLACEMENT_FEATURE)) {
+      known.add(ReleaseRequirement.PLACEMENTS.release());
+    }
+    if (features.contains(ClusterMethod.LONG_LIFETIMES_FEATURE)) {
+      known.add(ReleaseRequirement.LONG_TTLS.release());
+    }
+    features.stream().flatMap(feature -> releaseIn(feature).stream()).forEach(known::add);
+    return known.stream().max(Release::compareTo);
+  }
+
+  private static Optional<Release> releaseIn(String feature) {
+    try {
+      return feature.startsWith(RELEASE_PREFIX)
+          ? Optional.of(Release.parse(feature.substring(RELEASE_PREFIX.length())))
+          : Optional.empty();
+    } catch (IllegalArgumentException _) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package network.wcn.domain.release;
+
+import java.util.Optional;
+import network.wcn.domain.Checks;
+import network.wcn.domain.record.Expiration;
+
+/**
+ * What the cluster view says about releases. The reference implementation ignores it.
+ *
+ * <p>Installing a release enables nothing that the one before it could not read. The owner
+ * <em>finalizes</em> a release once all nodes and databases run it. Only then do servers write its
+ * formats and rely on its features, and an older server exits. The finalized release never
+ * decreases. Without one, servers do what 0.6.0 does.
+ *
+ * @param required an announcement only. No server stops because of it, since that could take a
+ *     majority down
+ * @see "docs/operate/upgrade.md"
+ */
+public record NetworkReleases(Optional<Release> finalized, Optional<Required> required) {
+  public static final NetworkReleases NONE =
+      new NetworkReleases(Optional.empty(), Optional.empty());
+
+  /** A release that operators have to install before a Unix time. */
+  public record Required(Release release, long deadlineSeconds) {
+    public Required {
+      Checks.range("the deadline", deadlineSeconds, Expiration.NEVER.unixSeconds());
+    }
+  }
+
+  /** Returns whether finalizing {@code release} would change anything. */
+  public boolean canFinalize(Release release) {
+    return finalized.map(known -> known.isBefore(release.withoutPatch())).orElse(true);
+  }
+
+  /** Returns these settings with {@code release} finalized, unless a later one is. */
+  public NetworkReleases finalizing(Release release) {
+    return canFinalize(release)
+        ? new NetworkReleases(Optional.of(release.withoutPatch()), required)
+        : this;
+  }
+
+  public NetworkReleases withRequired(Optional<Required> next) {
+    return new NetworkReleases(finalized, next);
+  }
+
+  /** Returns the announcement if a server of this release does not meet it. */
+  public Optional<Required> unmetBy(Release installed) {
+    return required.filter(announced -> installed.isBefore(announced.release()));
+  }
+}

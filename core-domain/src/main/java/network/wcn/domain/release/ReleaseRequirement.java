@@ -1,0 +1,43 @@
+package network.wcn.domain.release;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.membership.NetworkSettings;
+
+/**
+ * The oldest release that servers may run if the network is to use some feature. Commands check it
+ * before they enable the feature, and before a migration gives shards to an operator. The reference
+ * implementation meets no requirement.
+ *
+ * @param includesDatabase whether databases need the release too, and not only nodes
+ */
+public record ReleaseRequirement(Release release, boolean includesDatabase) {
+  /** Older nodes cannot read a keyspace with a placement, and stop serving. */
+  public static final ReleaseRequirement PLACEMENTS =
+      new ReleaseRequirement(new Release(0, 3, 0), false);
+
+  /** Older databases drop records with a TTL of more than 30 days. */
+  public static final ReleaseRequirement LONG_TTLS =
+      new ReleaseRequirement(new Release(0, 5, 0), true);
+
+  /** Returns what finalizing {@code release} requires. */
+  public static ReleaseRequirement toFinalize(Release release) {
+    return new ReleaseRequirement(release.withoutPatch(), true);
+  }
+
+  /** Returns what a network requires of an operator that holds shards, if anything. */
+  public static Optional<ReleaseRequirement> ofMembers(
+      NetworkSettings settings, NetworkReleases releases) {
+    return releases
+        .finalized()
+        .map(ReleaseRequirement::toFinalize)
+        .or(() -> Optional.of(LONG_TTLS).filter(_ -> settings.allowsLongLifetimes()));
+  }
+
+  /** Returns whether a node that lists these {@linkplain FeatureList features} meets this. */
+  public boolean isMetBy(List<String> features) {
+    return FeatureList.knownRelease(features, includesDatabase)
+        .filter(known -> !known.isBefore(release))
+        .isPresent();
+  }
+}

@@ -1,0 +1,8 @@
+/**
+ * Separates installing a release from enabling it, so that an upgrade can be undone until it is
+ * finalized. Start with {@code NetworkReleases}.
+ */
+@NullMarked
+package network.wcn.domain.release;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,79 @@
+package network.wcn.wire.storage;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.postcard.PostcardReader;
+import network.wcn.wire.postcard.PostcardWriter;
+
+/**
+ * What follows a check-in or a repair status since 0.7.0. It is a {@link Trailer}, so that it
+ * cannot be confused with the run that nodes append to every request.
+ *
+ * @param fetchedSeconds one time for each peer of the message's history
+ */
+record RepairTrailer(List<Long> fetchedSeconds, Optional<ServerReleases> releases) {
+  static RepairTrailer of(Optional<RepairHistory> history, Optional<ServerReleases> releases) {
+    return new RepairTrailer(
+        history.stream()
+            .flatMap(known -> known.peers().values().stream())
+            .map(RepairHistory.Peer::fetchedSeconds)
+            .toList(),
+        releases);
+  }
+
+  /** Writes nothing if the message says no more than one of 0.6.0. */
+  void write(PostcardWriter out) {
+    boolean isNeeded = releases.isPresent() || fetchedSeconds.stream().anyMatch(time -> time != 0);
+    Trailer.MAIN.write(
+        out,
+        Optional.of(this).filter(_ -> isNeeded),
+        (body, _) -> {
+          body.list(fetchedSeconds, PostcardWriter::u64);
+          body.option(releases, RepairTrailer::writeReleases);
+        });
+  }
+
+  private static void writeReleases(PostcardWriter out, ServerReleases releases) {
+    out.u32(releases.installed().number());
+    out.option(releases.finalized(), (to, release) -> to.u32(release.number()));
+  }
+
+  static RepairTrailer read(PostcardReader behindMessage) {
+    return Trailer.MAIN
+        .read(
+            behindMessage,
+            body ->
+                new RepairTrailer(
+                    body.list(1, PostcardReader::u64),
+                    body.option(in ->
+                        new ServerReleases(
+                            readRelease(in), in.option(RepairTrailer::readRelease)))))
+        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty()));
+  }
+
+  static Release readRelease(PostcardReader in) {
+    try {
+      return Release.ofNumber(in.u32());
+    } catch (IllegalArgumentException e) {
+      throw new MalformedMessageException("a release is invalid: " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns {@code history} with the fetch times, if there is one for each of its peers. */
+  RepairHistory addTo(RepairHistory history) {
+    if (fetchedSeconds.size() != history.peers().size()) {
+      return history;
+    }
+    Iterator<Long> times = fetchedSeconds.iterator();
+    SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>(history.peers());
+    peers.replaceAll((_, peer) -> peer.withFetchedSeconds(times.next()));
+    return history.withPeers(peers);
+  }
+}
