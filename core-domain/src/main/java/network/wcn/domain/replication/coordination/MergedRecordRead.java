@@ -25,7 +25,7 @@ import network.wcn.domain.replication.quorum.Quorum;
  *
  * <p>If fewer than a quorum of replicas hold the merged record, it is written back before the read
  * returns (read repair), so that no later read returns an older record. Replicas that reply late
- * are repaired afterwards.
+ * are repaired afterwards. If full disks refuse the repair, {@link ReadWithoutRepair} decides.
  *
  * <p>If the replies do not show whether an old value was deleted, the replicas are asked once more,
  * this time for {@linkplain Scope#RETAINED all tombstones they still have}.
@@ -46,6 +46,7 @@ final class MergedRecordRead {
   private Optional<StoredRecord> answer = Optional.empty();
   private boolean resolved;
   private boolean concluded;
+  private boolean hasMetFullDisk;
   private final Set<Integer> holders = new HashSet<>();
   private final Map<Integer, Optional<StoredRecord>> sent = new HashMap<>();
 
@@ -82,6 +83,8 @@ final class MergedRecordRead {
       onAnswered(pending.replica(), reply);
     } else if (reply.isDone()) {
       holders.add(pending.replica());
+    } else {
+      hasMetFullDisk |= reply.isRefused(Refusal.Kind.DISK_FULL);
     }
     if (!concluded) {
       concludeIfPossible();
@@ -138,8 +141,7 @@ final class MergedRecordRead {
       answer = merged;
     }
     if (resolved && quorum.isReachedBy(holders)) {
-      concluded = true;
-      whenRead.accept(answer);
+      conclude(answer);
       return;
     }
     Set<Integer> candidates = calls.awaited(round);
@@ -150,15 +152,34 @@ final class MergedRecordRead {
       states.clear();
       failures = new Failures(quorum.replicas().size());
       begin();
+    } else if (resolved && !quorum.isReachedBy(candidates)) {
+      onRepairFailed(isLastReply);
     } else if (!quorum.isReachedBy(candidates) || (!resolved && isLastReply)) {
-      concluded = true;
-      whenRefused.accept(
+      refuse(
           areEnough
               ? Refusal.network(
-                  resolved
-                      ? "the record could not be written to a majority of its replicas"
-                      : "too few replicas answered to tell whether this old record was deleted or replaced")
+                  "too few replicas answered to tell whether this old record was deleted or replaced")
               : failures.refusal());
     }
+  }
+
+  private void onRepairFailed(boolean isLastReply) {
+    Optional<ReplicaState.Resolution> held =
+        hasMetFullDisk ? ReadWithoutRepair.resolve(states, paused, context) : Optional.empty();
+    if (held.isPresent()) {
+      conclude(held.get().record());
+    } else if (isLastReply || !hasMetFullDisk) {
+      refuse(Refusal.network("the record could not be written to a majority of its replicas"));
+    }
+  }
+
+  private void conclude(Optional<StoredRecord> result) {
+    concluded = true;
+    whenRead.accept(result);
+  }
+
+  private void refuse(Refusal refusal) {
+    concluded = true;
+    whenRefused.accept(refusal);
   }
 }

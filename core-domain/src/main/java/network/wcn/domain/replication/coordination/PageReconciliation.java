@@ -32,7 +32,8 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  * result.
  *
  * <p>It works in rounds. A round asks all replicas for a page, waits for enough of them, and merges
- * the fields that all of these pages cover.
+ * the fields that all of these pages cover. If full disks refuse the repairs, the remaining rounds
+ * use {@link ReadWithoutRepair}.
  *
  * <pre>
  * READING   -> REPAIRING    enough pages have come, and every field is decided
@@ -72,6 +73,9 @@ final class PageReconciliation {
   /** Reads and repairs after which no further fields are read: what one request may cost. */
   private static final int MAX_CALLS = 1_000;
 
+  private static final Refusal NOT_REPAIRED =
+      Refusal.network("the map could not be written to a majority of its replicas");
+
   private final MapKey map;
   private final List<Integer> participants;
   private final Predicate<Set<Integer>> areEnough;
@@ -86,6 +90,8 @@ final class PageReconciliation {
   private State state = State.READING;
   private Refusal refusal = Refusal.internal();
   private boolean metPlainReplica;
+  private boolean metFullDisk;
+  private boolean skipsRepairs;
   private Round round;
 
   /** One page from each participant, and the repairs that follow. */
@@ -106,7 +112,9 @@ final class PageReconciliation {
     private int awaitedRepairs;
 
     Round(Optional<Bytes> cursor, Scope scope) {
-      this.scan = new Operation.HScan(map, result.fieldsToAskFor(PAGE_FIELDS), cursor);
+      // Without repairs, any number of fields that only a minority holds may have to be passed.
+      int count = skipsRepairs ? PAGE_FIELDS : result.fieldsToAskFor(PAGE_FIELDS);
+      this.scan = new Operation.HScan(map, count, cursor);
       this.scope = scope;
     }
   }
@@ -209,17 +217,16 @@ final class PageReconciliation {
     }
     Map<Bytes, Map<Integer, ReplicaState>> fields = round.pages.states();
     Map<Bytes, ReplicaState.Resolution> decided = new LinkedHashMap<>();
-    fields.forEach((field, states) ->
-        round
-            .paused
-            .resolve(states, context.quorum())
-            .ifPresent(resolution -> decided.put(field, resolution)));
+    fields.forEach(
+        (field, states) -> resolve(states).ifPresent(resolution -> decided.put(field, resolution)));
     boolean isDecided = decided.size() == fields.size();
     if (!isDecided && calls.outstanding(Purpose.QUERY, round.number) > 0) {
       return; // The next page may decide.
     }
     if (!isDecided && !calls.isAnswered()) {
-      if (round.scope == Scope.RETAINED) {
+      if (skipsRepairs && round.scope == Scope.RETAINED) {
+        fail(NOT_REPAIRED);
+      } else if (round.scope == Scope.RETAINED) {
         fail(Refusal.network("too few replicas answered to tell whether old fields were deleted"));
       } else {
         read(round.scan.cursor(), Scope.RETAINED);
@@ -239,11 +246,17 @@ final class PageReconciliation {
     finishRoundIfRepaired();
   }
 
+  private Optional<ReplicaState.Resolution> resolve(Map<Integer, ReplicaState> states) {
+    return skipsRepairs
+        ? ReadWithoutRepair.resolve(states, round.paused, context)
+        : round.paused.resolve(states, context.quorum());
+  }
+
   /** Sends a merged field to the replicas that lack it, and notes it if it is live. */
   private void spread(Bytes field, StoredRecord merged, Map<Integer, ReplicaState> states) {
     long now = context.nowUnixSeconds();
     states.forEach((replica, held) -> {
-      if (!held.holds(Optional.of(merged), now) && !unrepaired.contains(replica)) {
+      if (!skipsRepairs && !held.holds(Optional.of(merged), now) && !unrepaired.contains(replica)) {
         round.awaitedRepairs++;
         calls.repair(replica, round.number, map.field(field), merged);
       }
@@ -256,6 +269,7 @@ final class PageReconciliation {
     // Behind an answer nothing depends on it, and the others still have to be repaired.
     if (!reply.isDone() && !calls.isAnswered()) {
       unrepaired.add(replica);
+      metFullDisk |= reply.isRefused(Refusal.Kind.DISK_FULL);
     }
     finishRoundIfRepaired();
   }
@@ -284,8 +298,12 @@ final class PageReconciliation {
   private void repeatWithOthers() {
     if (canHold(participants)) {
       read(round.scan.cursor(), round.scope);
+    } else if (metFullDisk) {
+      skipsRepairs = true;
+      unrepaired.clear();
+      read(round.scan.cursor(), round.scope);
     } else {
-      fail(Refusal.network("the map could not be written to a majority of its replicas"));
+      fail(NOT_REPAIRED);
     }
   }
 

@@ -232,7 +232,7 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void threeReplicasWithFullDisksFailAPageThatNeedsRepair() {
+  void threeReplicasWithFullDisksLeaveOutAFieldThatOnlyAMinorityTakes() {
     ReplicaGroup group = groupWith(2);
     group.store(field("new"), value("n", 50), 0, 4);
     group.store(field("newer"), value("n", 60), 2);
@@ -240,7 +240,7 @@ class MapReadCoordinationTest {
     group.begin(scan(10, Optional.empty()));
     group.settle();
 
-    assertTrue(group.refusal().isNetwork());
+    assertEquals(List.of("f0", "f1", "new"), fields(group.answer()));
   }
 
   @Test

@@ -280,7 +280,7 @@ public final class ReplicaGroup {
                       () -> pauses.getOrDefault(ask.replica(), Long.MAX_VALUE))
                   .answer(read, trailerOf(ask), NOW);
           case Operation.Write _ when full.contains(ask.replica()) ->
-              StorageResponse.of(Refusal.internal("the database's disk is full"));
+              StorageResponse.of(Refusal.diskFull());
           case Operation.Write write -> {
             Optional<StoredRecord> incoming =
                 plain.contains(ask.replica()) ? write.incoming() : ask.message().incoming();

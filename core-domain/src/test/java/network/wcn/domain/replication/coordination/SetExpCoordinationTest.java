@@ -116,6 +116,6 @@ class SetExpCoordinationTest {
 
     setExp(single());
 
-    assertEquals(Refusal.internal("the database's disk is full"), group.refusal());
+    assertEquals(Refusal.diskFull(), group.refusal());
   }
 }

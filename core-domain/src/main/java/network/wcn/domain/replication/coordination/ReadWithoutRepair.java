@@ -1,0 +1,71 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.coordination.ReplicaState.Resolution;
+
+/**
+ * Finds the result of a read whose read repair is refused by full disks.
+ *
+ * <p>A read may use any quorum, and may return a record once a quorum holds it or a later one. So
+ * the replicas with the newest values are left out, one after another, until the result of the rest
+ * needs no repair. What is left out has never been on a quorum. It was therefore neither
+ * acknowledged nor returned by a read, and like any failed write it may still take effect later.
+ *
+ * <pre>
+ * A  B  C    result      why
+ * v3 v2 v1   v2          B and C are a quorum, and A and B hold v2 or later
+ * v1 -  -    nothing     B and C are a quorum
+ * v1 -  ?    undecided   A and C may have acknowledged v1
+ * </pre>
+ */
+final class ReadWithoutRepair {
+  private ReadWithoutRepair() {}
+
+  /** Returns empty if more replies are needed. */
+  static Optional<Resolution> resolve(
+      Map<Integer, ReplicaState> heard, PausedReplicas paused, CoordinationContext context) {
+    Map<Integer, ReplicaState> rest = new HashMap<>(heard);
+    while (context.quorum().isReachedBy(rest.keySet())) {
+      Optional<Resolution> result = paused.resolve(rest, context.quorum());
+      if (result.isEmpty()
+          || context.quorum().isReachedBy(holdersOf(result.get(), heard, context))) {
+        return result;
+      }
+      rest.remove(newestOf(rest));
+    }
+    return Optional.empty();
+  }
+
+  private static Set<Integer> holdersOf(
+      Resolution result, Map<Integer, ReplicaState> heard, CoordinationContext context) {
+    return heard.entrySet().stream()
+        .filter(each -> includes(each.getValue(), result.record(), context.nowUnixSeconds()))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
+  private static boolean includes(
+      ReplicaState state, Optional<StoredRecord> result, long nowUnixSeconds) {
+    return result.isEmpty()
+        || state.holds(result, nowUnixSeconds)
+        || state.record().filter(own -> own.merge(result.get()).equals(own)).isPresent();
+  }
+
+  private static int newestOf(Map<Integer, ReplicaState> states) {
+    return states.entrySet().stream()
+        .max(Map.Entry.comparingByValue(Comparator.comparing(ReadWithoutRepair::payloadVersionOf)))
+        .orElseThrow()
+        .getKey();
+  }
+
+  private static RecordVersion payloadVersionOf(ReplicaState state) {
+    return state.record().map(own -> own.header().payloadVersion()).orElse(RecordVersion.NONE);
+  }
+}
