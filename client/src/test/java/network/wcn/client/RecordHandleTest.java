@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import network.wcn.client.OperationException.Kind;
@@ -24,6 +27,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RecordHandleTest {
   private static final Duration HOUR = Duration.ofHours(1);
@@ -218,6 +223,31 @@ class RecordHandleTest {
       assertEquals(Optional.of("ba"), records.getString("k" + i));
     }
     assertEquals(2, calls);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSlowUpdateNeverMissesARecordThatWasAliveWhenItBegan(boolean isField) {
+    Function<Records, RecordHandle> lease = of -> isField ? of.at("lease", "f") : of.at("lease");
+    Instant expiry = network.now().plusMillis(600);
+    try (WcnClient other = network.connect()) {
+      lease
+          .apply(other.privateNamespace(key))
+          .set(A, Expiration.ofUnixMillis(expiry.toEpochMilli()));
+    }
+    AtomicReference<Instant> began = new AtomicReference<>(Instant.MIN);
+
+    Updated updated =
+        lease
+            .apply(records)
+            .updateOptimistically((old, _) -> {
+              began.set(network.now());
+              network.advance(Duration.ofSeconds(3));
+              return append(old);
+            });
+
+    assertEquals(Optional.empty(), updated.before());
+    assertTrue(began.get().isAfter(expiry), began + " is before " + expiry);
   }
 
   @Test

@@ -22,8 +22,9 @@ public record Condition(RecordVersion version, Optional<Bytes> valueHash) {
       new Condition(new RecordVersion(Long.MAX_VALUE), Optional.empty());
 
   /**
-   * There is neither a live record nor a map with the same key. It also fails if the replicas
-   * cannot tell that cheaply, and on nodes of 0.5.0, so a conflict proves nothing.
+   * There is no live record, none has expired since the time of the request, and a single record
+   * has no map with the same key. It also fails if the replicas cannot tell that cheaply, and on
+   * older nodes, so a conflict proves nothing.
    */
   public static final Condition UNUSED =
       new Condition(new RecordVersion(Long.MAX_VALUE), Optional.of(Bytes.empty()));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
 import network.wcn.client.Updated;
@@ -63,7 +64,8 @@ public final class UpdateRounds {
           Optional.of(new LiveRecord(Bytes.empty(), Expiration.NEVER, expected.get()));
       return store(
           plan(steps, assumed, /* isMap= */ false),
-          new Condition(expected.get(), Optional.empty()));
+          new Condition(expected.get(), Optional.empty()),
+          this::nextId);
     }
     return turn.isEmpty() && steps.stream().allMatch(UpdateQueues.Step::isOptimistic)
         ? runOnGuess(steps)
@@ -75,17 +77,15 @@ public final class UpdateRounds {
     if (!recent.trusts(key, guess)) {
       return runOnRead(steps, read -> recent.rate(guess, guess.equals(read)));
     }
+    // The guess has to hold from the moment at which the steps may look at the clock.
+    RequestId id = nextId();
     Plan plan = plan(steps, guess, /* isMap= */ false);
     if (plan.lastWriter < 0) {
       return runOnRead(steps, _ -> {}); // Only a write would verify the guess.
     }
     try {
       List<CompletableFuture<Updated>> results =
-          store(
-              plan,
-              guess.isEmpty() && key instanceof RecordKey.Single
-                  ? Condition.UNUSED
-                  : conditionOf(guess));
+          store(plan, guess.isEmpty() ? Condition.UNUSED : conditionOf(guess), () -> id);
       recent.rate(guess, !results.isEmpty());
       return results;
     } catch (OperationException e) {
@@ -117,7 +117,8 @@ public final class UpdateRounds {
     Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
     whenRead.accept(read);
     recent.put(key, exact, recent.acknowledgedId(key));
-    return store(plan(steps, exact, ListedKey.lives(answers.getLast())), conditionOf(read));
+    return store(
+        plan(steps, exact, ListedKey.lives(answers.getLast())), conditionOf(read), this::nextId);
   }
 
   private static Condition conditionOf(Optional<LiveRecord> read) {
@@ -148,13 +149,18 @@ public final class UpdateRounds {
     return new Plan(results, state, lastWriter);
   }
 
-  private List<CompletableFuture<Updated>> store(Plan plan, Condition condition) {
+  private RequestId nextId() {
+    return operations.clock().nextRequestId(key);
+  }
+
+  private List<CompletableFuture<Updated>> store(
+      Plan plan, Condition condition, Supplier<RequestId> requestId) {
     Optional<Turn> claimed = turn;
     turn = Optional.empty();
     if (plan.lastWriter < 0) {
       return plan.results;
     }
-    RequestId id = operations.clock().nextRequestId(key);
+    RequestId id = requestId.get();
     Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
     Optional<RecordVersion> written =
         operations

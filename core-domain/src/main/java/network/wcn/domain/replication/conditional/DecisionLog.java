@@ -13,6 +13,7 @@ import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -181,7 +182,10 @@ public record DecisionLog(
         current.map(record -> record.header().version()).orElse(RecordVersion.NONE);
     RecordVersion next = following(base.micros(), requested);
     Optional<StoredRecord> live = current.filter(record -> record.isLive(nowUnixSeconds));
-    boolean isUnused = request.condition().equals(Condition.UNUSED) && observed.lacksMap();
+    boolean isUnused =
+        request.condition().equals(Condition.UNUSED)
+            && (observed.lacksMap() || request.recordKey() instanceof RecordKey.Field)
+            && current.stream().noneMatch(record -> mayHaveBeenLiveAt(requested, record.header()));
     if (holds(isUnused ? Condition.ABSENT : request.condition(), live)) {
       StoredRecord written =
           request.write() instanceof Operation.Set set
@@ -211,6 +215,12 @@ public record DecisionLog(
     return claimed
         .withWrite(hasExpired ? Optional.of(StoredRecord.tombstone(next)) : write)
         .adding(new Decision(request.id(), requested, RecordVersion.NONE));
+  }
+
+  /** Counts in seconds, because a replica shows an expiration that has just passed rounded down. */
+  private static boolean mayHaveBeenLiveAt(RecordVersion time, RecordHeader header) {
+    return header.kind() == PayloadKind.VALUE
+        && header.expiration().unixSeconds() >= time.unixSeconds();
   }
 
   private static RecordVersion following(long versionMicros, RecordVersion requested) {
