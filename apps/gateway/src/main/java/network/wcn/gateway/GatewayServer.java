@@ -75,6 +75,7 @@ public final class GatewayServer {
             accounts(),
             new Scripts(settings.scripts(), Math.max(1, settings.users().size())),
             settings.limits(),
+            settings.hasLegacyErrorCodes(),
             task -> threads.newThread(task).start(),
             app.metrics()));
   }

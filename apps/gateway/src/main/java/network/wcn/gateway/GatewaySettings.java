@@ -29,7 +29,8 @@ public record GatewaySettings(
     List<User> users,
     Store.Options store,
     ConnectionLimits limits,
-    Scripts.Options scripts) {
+    Scripts.Options scripts,
+    boolean hasLegacyErrorCodes) {
   private static final ListenerSettings.Defaults PORT =
       new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
   private static final String PASSWORD = "GATEWAY_PASSWORD";
@@ -72,6 +73,12 @@ public record GatewaySettings(
                 SettingType.FLAG,
                 "false",
                 "lets a string and a hash share a name, as in 0.4.0, instead of answering `WRONGTYPE`"));
+    boolean hasLegacyErrorCodes =
+        in.optional(
+            "GATEWAY_LEGACY_ERROR_CODES",
+            SettingType.FLAG,
+            "false",
+            "lets refusals and unknown outcomes begin with `ERR`, as in 0.5.0");
     int maxParallel =
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",
@@ -85,7 +92,7 @@ public record GatewaySettings(
                 "memory for buffering all requests and replies; a single one may use a quarter of it; by default 128 MiB, or less if the heap is small")
             .map(bytes -> new ConnectionLimits(maxParallel, bytes))
             .orElseGet(() -> ConnectionLimits.within(MemoryBudget.ofProcess(), maxParallel));
-    return new GatewaySettings(app, users, store, limits, scripts(in));
+    return new GatewaySettings(app, users, store, limits, scripts(in), hasLegacyErrorCodes);
   }
 
   private static Scripts.Options scripts(Environment in) {

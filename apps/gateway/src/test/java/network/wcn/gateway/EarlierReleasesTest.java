@@ -176,4 +176,18 @@ class EarlierReleasesTest {
         .filteredOn(reply -> reply.contains("WRONGTYPE"))
         .hasSize(3);
   }
+
+  @Test
+  void refusalsCanBeginWithErrAsIn050() throws IOException {
+    List<String> requests = List.of("LPUSH list a", "MULTI", "SET a 1", "SET b 1", "EXEC");
+
+    try (TestGateway legacy = new TestGateway(Map.of("GATEWAY_LEGACY_ERROR_CODES", "true"));
+        RespClient old = legacy.connect()) {
+      List<String> replies = old.pipeline(requests);
+
+      assertThat(replies.getFirst()).startsWith("-ERR LPUSH is not supported");
+      assertThat(replies.getLast()).startsWith("-EXECABORT").contains("because of: ERR ");
+    }
+    assertThat(client.pipeline(requests).getFirst()).startsWith("-NOPERM LPUSH");
+  }
 }

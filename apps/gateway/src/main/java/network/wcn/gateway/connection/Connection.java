@@ -49,6 +49,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private final Session session;
   private final BufferBudget.Share memory;
   private final ConnectionLimits limits;
+  private final boolean hasLegacyErrorCodes;
   private final CommandRunner workers;
   private final CommandMetrics metrics;
   private final Outflow outflow;
@@ -68,6 +69,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       Session session,
       BufferBudget.Share memory,
       ConnectionLimits limits,
+      boolean hasLegacyErrorCodes,
       CommandRunner workers,
       CommandMetrics metrics,
       Runnable evict) {
@@ -76,6 +78,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     this.session = session;
     this.memory = memory;
     this.limits = limits;
+    this.hasLegacyErrorCodes = hasLegacyErrorCodes;
     this.workers = workers;
     this.metrics = metrics;
     this.outflow = new Outflow(channel, memory, evict);
@@ -294,7 +297,9 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
     byte[] encode(Reply result) {
       metrics.record(command, result, System.nanoTime() - beganNanos);
-      byte[] encoded = ReplyEncoder.encode(result, version);
+      byte[] encoded =
+          ReplyEncoder.encode(
+              hasLegacyErrorCodes ? LegacyErrorCodes.applyTo(command, result) : result, version);
 
       memory.reserve(encoded.length + Outflow.REPLY_OVERHEAD_BYTES);
       return encoded;

@@ -27,6 +27,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   private final Accounts accounts;
   private final Scripts scripts;
   private final ConnectionLimits limits;
+  private final boolean hasLegacyErrorCodes;
   private final CommandRunner workers;
   private final BufferBudget budget;
   private final CommandMetrics commandMetrics;
@@ -39,11 +40,13 @@ public final class GatewayProtocol implements TcpListener.Protocol {
       Accounts accounts,
       Scripts scripts,
       ConnectionLimits limits,
+      boolean hasLegacyErrorCodes,
       Executor workers,
       Metrics metrics) {
     this.accounts = accounts;
     this.scripts = scripts;
     this.limits = limits;
+    this.hasLegacyErrorCodes = hasLegacyErrorCodes;
     this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
     this.budget = new BufferBudget(limits.maxBufferBytes());
     this.commandMetrics = new CommandMetrics(metrics);
@@ -87,6 +90,7 @@ public final class GatewayProtocol implements TcpListener.Protocol {
                 session,
                 memory,
                 limits,
+                hasLegacyErrorCodes,
                 workers,
                 commandMetrics,
                 () -> evict(channel)));

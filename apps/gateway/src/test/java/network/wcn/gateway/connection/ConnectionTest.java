@@ -57,6 +57,7 @@ class ConnectionTest {
             accounts,
             new Scripts(Scripts.Options.DEFAULT, 1),
             new ConnectionLimits(maxParallel, 1 << 20),
+            /* hasLegacyErrorCodes= */ false,
             started::add,
             Metrics.none())
         .addHandlers(channel, loop);
