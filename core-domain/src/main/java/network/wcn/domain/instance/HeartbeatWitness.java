@@ -11,9 +11,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.Migration;
 
 /**
  * A node's memory of the latest {@linkplain Heartbeat heartbeats} of every operator's databases.
@@ -56,7 +58,10 @@ public final class HeartbeatWitness {
     return memory.of(operator, nowMillis).heartbeats();
   }
 
-  /** Returns a claim with all that is remembered of the operators of {@code view}. */
+  /**
+   * Returns a claim with all that is remembered of this operator and of those that hold or receive
+   * shards. The database takes the others in it for the replicas that may have to rebuild it.
+   */
   public Claim claim(
       ClusterView view,
       NetworkId network,
@@ -68,10 +73,22 @@ public final class HeartbeatWitness {
         own,
         purpose,
         own.map(id -> of(id, nowMillis)).orElse(List.of()),
-        view.operators().stream()
-            .flatMap(Optional::stream)
-            .map(operator -> memory.of(operator.id(), nowMillis))
+        Stream.concat(own.stream(), replicasOf(view))
+            .distinct()
+            .map(operator -> memory.of(operator, nowMillis))
             .toList());
+  }
+
+  private static Stream<OperatorId> replicasOf(ClusterView view) {
+    return Stream.concat(
+            Stream.of(view.primary()), view.migration().stream().map(Migration::target))
+        .flatMap(keyspace -> operatorsOf(view, keyspace));
+  }
+
+  private static Stream<OperatorId> operatorsOf(ClusterView view, Keyspace keyspace) {
+    return keyspace.members().stream()
+        .flatMap(slot -> view.operator(slot).stream())
+        .map(ClusterOperator::id);
   }
 
   /** Notes the database's answer to {@code claim}. */
@@ -176,9 +193,6 @@ public final class HeartbeatWitness {
   }
 
   private static Set<OperatorId> membersOf(ClusterView view) {
-    return view.primary().members().stream()
-        .flatMap(slot -> view.operator(slot).stream())
-        .map(ClusterOperator::id)
-        .collect(Collectors.toSet());
+    return operatorsOf(view, view.primary()).collect(Collectors.toSet());
   }
 }

@@ -87,6 +87,15 @@ class HeartbeatWitnessTest {
   }
 
   @Test
+  void anOperatorWithoutShardsIsNotNamedToTheDatabaseWhoseRepairWouldWaitForIt() {
+    Claim claim = witness.claim(FIVE, NETWORK, Optional.of(OWN), Purpose.USE, 0);
+
+    assertEquals(
+        List.of(id(1), id(2), id(3), id(4), id(5)),
+        claim.witnessed().stream().map(Announcement::operator).toList());
+  }
+
+  @Test
   void theOldestRunsAreForgotten() {
     for (int run = 1; run <= 6; run++) {
       hear(FIVE, OWN, new Heartbeat(run, 1, 0), run);
