@@ -145,7 +145,9 @@ class OpenCommandsIT {
             "voting --voting-period 3d --timelock-delay 1d",
             "WARNING: Votes last 3 days.\n  WARNING: Accepted proposals wait 1 day.",
             "settings --verified-namespaces true",
-            "verified namespaces are allowed",
+            "verified namespaces are allowed; no release is finalized",
+            "require-release 9.1 --by 2099-03-01",
+            "release 9.1.0 is required by 2099-03-01",
             "expel --operator " + address(12),
             "Expels operator",
             "role pauser --revoke " + address(BOB),
@@ -170,6 +172,8 @@ class OpenCommandsIT {
                 ALICE, "governance propose settings --max-operator-data-bytes 9 --description Why"))
         .contains("at least 1024 bytes of operator data");
     String dryRun = " --description Why --dry-run";
+    assertThat(chain.refused(ALICE, "governance propose finalize-release" + dryRun))
+        .contains("cluster key");
     assertThat(chain.done(ALICE, "governance propose call " + address(BOB) + ":12" + dryRun).told())
         .contains("is not a contract");
   }

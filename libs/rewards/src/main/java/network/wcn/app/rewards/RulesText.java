@@ -1,5 +1,6 @@
 package network.wcn.app.rewards;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.incentive.AdmissionRules;
@@ -11,7 +12,9 @@ import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /** Says in plain words what a network has decided. */
@@ -75,7 +78,7 @@ public final class RulesText {
       NetworkSettings decoded = SettingsCodec.decode(settings);
       return ("at least %d operators with up to %d bytes of data; changes reach nodes within"
               + " %d ms, clocks differ by %d ms; migrations copy %d shards at once, and send %d"
-              + " and receive %d bytes a second (0 is not a limit); verified namespaces are %s")
+              + " and receive %d bytes a second (0 is not a limit); verified namespaces are %s%s")
           .formatted(
               settings.minOperators(),
               settings.maxOperatorDataBytes(),
@@ -84,9 +87,23 @@ public final class RulesText {
               decoded.migrationConcurrency(),
               decoded.migrationTxBytesPerSecond(),
               decoded.migrationRxBytesPerSecond(),
-              decoded.allowsVerifiedNamespaces() ? "allowed" : "not allowed");
+              decoded.allowsVerifiedNamespaces() ? "allowed" : "not allowed",
+              of(ReleaseSettings.in(settings)));
     } catch (MalformedMessageException _) {
       return "WARNING: bytes that no node can read";
     }
+  }
+
+  private static String of(NetworkReleases releases) {
+    String finalized =
+        releases.finalized().map(release -> "release " + release).orElse("no release");
+    String required =
+        releases
+            .required()
+            .map(each ->
+                "; release %s is required by %s"
+                    .formatted(each.release(), Instant.ofEpochSecond(each.deadlineSeconds())))
+            .orElse("");
+    return "; " + finalized + " is finalized" + required;
   }
 }
