@@ -8,7 +8,7 @@ import network.wcn.domain.Checks;
  * A release of wcn-java, such as 0.7.0. Releases that differ only in the patch number have the same
  * formats and features.
  *
- * @throws IllegalArgumentException if a number is outside 0 to 99
+ * <p>Each number is between 0 and 99.
  */
 public record Release(int major, int minor, int patch) implements Comparable<Release> {
   private static final int BASE = 100;
