@@ -2,7 +2,6 @@ package network.wcn.domain.release;
 
 import java.util.List;
 import java.util.Optional;
-import network.wcn.domain.membership.NetworkSettings;
 
 /**
  * The oldest release that servers may run if the network is to use some feature. Commands check it
@@ -27,11 +26,11 @@ public record ReleaseRequirement(Release release, boolean includesDatabase) {
 
   /** Returns what a network requires of an operator that holds shards, if anything. */
   public static Optional<ReleaseRequirement> ofMembers(
-      NetworkSettings settings, NetworkReleases releases) {
+      NetworkReleases releases, boolean allowsLongTtls) {
     return releases
         .finalized()
         .map(ReleaseRequirement::toFinalize)
-        .or(() -> Optional.of(LONG_TTLS).filter(_ -> settings.allowsLongLifetimes()));
+        .or(() -> Optional.of(LONG_TTLS).filter(_ -> allowsLongTtls));
   }
 
   /** Returns whether a node that lists these {@linkplain FeatureList features} meets this. */

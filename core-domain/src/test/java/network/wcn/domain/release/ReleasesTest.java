@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import java.util.Optional;
-import network.wcn.domain.membership.NetworkSettings;
-import network.wcn.domain.record.TimeToLive;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -84,14 +82,10 @@ class ReleasesTest {
 
   @Test
   void theReferenceCanJoinOnlyANetworkWithoutFinalizedReleaseAndLongTtls() {
-    NetworkSettings defaults = NetworkSettings.DEFAULTS;
-
-    assertThat(ReleaseRequirement.ofMembers(defaults, NetworkReleases.NONE)).isEmpty();
-    assertThat(
-            ReleaseRequirement.ofMembers(
-                defaults.withMaxTtl(TimeToLive.UNLIMITED), NetworkReleases.NONE))
+    assertThat(ReleaseRequirement.ofMembers(NetworkReleases.NONE, false)).isEmpty();
+    assertThat(ReleaseRequirement.ofMembers(NetworkReleases.NONE, true))
         .contains(ReleaseRequirement.LONG_TTLS);
-    assertThat(ReleaseRequirement.ofMembers(defaults, NetworkReleases.NONE.finalizing(OLD)))
+    assertThat(ReleaseRequirement.ofMembers(NetworkReleases.NONE.finalizing(OLD), false))
         .contains(ReleaseRequirement.toFinalize(OLD));
   }
 }

@@ -9,6 +9,7 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.MigrationDisplay;
 import network.wcn.cli.contract.NodePages;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.release.ReleaseRequirement;
@@ -105,7 +106,8 @@ final class MigrationCommand extends CommandGroup {
       List<Integer> joiners =
           change.after().slots().stream().filter(slot -> !members.contains(slot)).toList();
       ReleaseRequirement.ofMembers(
-              session.settings(), ReleaseSettings.in(session.view().settings()))
+              ReleaseSettings.in(session.view().settings()),
+              session.settings().allowsLongLifetimes())
           .ifPresent(requirement ->
               new ReleaseCheck(requirement, /* mayBeDown= */ false)
                   .require(session, joiners, "joining this network"));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.contract.ContractSession;
+import network.wcn.cli.probe.ListedNodes;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.CorruptedOperator;

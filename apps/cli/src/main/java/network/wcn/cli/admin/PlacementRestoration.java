@@ -13,6 +13,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.cli.contract.Change;
 import network.wcn.cli.contract.ContractSession;
+import network.wcn.cli.probe.ListedNodes;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;

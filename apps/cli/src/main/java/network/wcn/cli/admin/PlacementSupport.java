@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.cli.contract.ContractSession;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.membership.ClusterOperator;
 
 /**

@@ -10,11 +10,11 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.contract.RequiredReleaseOptions;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.onchain.ReleaseSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,11 +22,7 @@ import picocli.CommandLine.Option;
 
 /** {@code wcn admin release}: announces and finalizes releases. */
 @Command(name = "release", description = "Announces a required release, and finalizes an upgrade.")
-public final class ReleaseCommand extends CommandGroup {
-  /** The description of {@code --force} where a release is finalized. */
-  public static final String FORCE =
-      "Skip nodes that are unreachable. If they run an earlier release, they must be upgraded before they start again.";
-
+final class ReleaseCommand extends CommandGroup {
   @Command(name = "show", description = "Prints the finalized and the required release.")
   void show(@Mixin ContractOptions contract) {
     contract.run(
@@ -53,21 +49,11 @@ public final class ReleaseCommand extends CommandGroup {
       })
   void finalizeRelease(
       @Mixin ChangeOptions contract,
-      @Option(names = "--force", description = FORCE) boolean isForced) {
+      @Option(names = "--force", description = ReleaseCheck.FORCE) boolean isForced) {
     contract.change(session -> {
-      checkMembers(session, isForced);
+      ReleaseCheck.requireToFinalize(session, isForced);
       return change(session, old -> old.finalizing(BuildVersion.current().release()));
     });
-  }
-
-  /** Fails unless all members run the release of this program, or that is finalized already. */
-  public static void checkMembers(ContractSession session, boolean mayBeDown) {
-    Release release = BuildVersion.current().release();
-    if (ReleaseSettings.in(session.view().settings()).canFinalize(release)) {
-      session.requireConfirmedKey();
-      new ReleaseCheck(ReleaseRequirement.toFinalize(release), mayBeDown)
-          .require(session, ReleaseCheck.allSlots(session), "finalizing");
-    }
   }
 
   private static Change change(ContractSession session, UnaryOperator<NetworkReleases> edit) {

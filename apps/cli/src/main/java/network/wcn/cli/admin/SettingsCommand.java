@@ -10,6 +10,7 @@ import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractText;
 import network.wcn.cli.contract.DurationText;
 import network.wcn.cli.contract.SettingsOptions;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.release.ReleaseRequirement;

@@ -11,7 +11,6 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.input.TypedAddress;
-import network.wcn.cli.admin.ReleaseCommand;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.NamedAddress;
 import network.wcn.cli.contract.RequiredReleaseOptions;
@@ -21,6 +20,7 @@ import network.wcn.cli.incentive.IncentiveSession;
 import network.wcn.cli.incentive.IncentivesCommand;
 import network.wcn.cli.incentive.Proposing;
 import network.wcn.cli.incentive.Transactions;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
@@ -125,13 +125,14 @@ final class ProposeCommand extends CommandGroup implements Proposing {
   void finalizeRelease(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--force", description = ReleaseCommand.FORCE) boolean isForced) {
+      @Option(names = "--force", description = ReleaseCheck.FORCE) boolean isForced) {
     propose(
         change,
         incentives,
         session -> {
           change.runAt(
-              session.open().cluster(), cluster -> ReleaseCommand.checkMembers(cluster, isForced));
+              session.open().cluster(),
+              cluster -> ReleaseCheck.requireToFinalize(cluster, isForced));
           return releaseCalls(session, old -> old.finalizing(BuildVersion.current().release()));
         });
   }

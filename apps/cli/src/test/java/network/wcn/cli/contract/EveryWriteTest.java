@@ -120,6 +120,7 @@ class EveryWriteTest extends WithContract {
         Write.of(OWNER, "admin migration abort"),
         Write.of(OWNER, "admin operator remove", "--id", "5"),
         Write.of(OWNER, "admin settings set", "--clock-skew-ms", "700"),
+        Write.of(OWNER, "admin release require", "9.0.0", "--by", "2099-01-01"),
         Write.of(OWNER, "admin ownership transfer", "--new-owner", sixth),
         Write.of(6, "admin ownership accept"),
         Write.of(6, "admin transfer-ownership", "--new-owner", network.account(1).toString()));
@@ -161,6 +162,7 @@ class EveryWriteTest extends WithContract {
     listed.add("wcn admin deploy"); // DeployCommandIT tries it.
     listed.addAll(List.of("wcn admin import", "wcn admin voters set")); // They need a Raft group.
     listed.add("wcn admin settings restore-placement"); // PlacementCommandsTest tries it.
+    listed.add("wcn admin release finalize"); // It asks nodes, as in ReleaseCommandTest.
     // The tests of cli.incentive try those of stake and rewards.
     Set<String> writes = new TreeSet<>(CommandTree.having("--dry-run"));
     writes.removeAll(CommandTree.having("--distributor-address"));

@@ -6,8 +6,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.network.plan.Findings;
 import network.wcn.app.network.running.RunningNetwork;
-import network.wcn.cli.admin.ReleaseCheck;
-import network.wcn.cli.admin.ReleaseCommand;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.release.NetworkReleases;
@@ -28,7 +27,7 @@ import picocli.CommandLine.Option;
 final class FinalizeCommand implements Runnable {
   @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-  @Option(names = "--force", description = ReleaseCommand.FORCE)
+  @Option(names = "--force", description = ReleaseCheck.FORCE)
   private boolean isForced;
 
   @Override

@@ -16,7 +16,7 @@ import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.app.network.running.VoterChange;
-import network.wcn.cli.admin.ReleaseCheck;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
@@ -50,7 +50,8 @@ record Rollout(NetworkPlan plan, RunningNetwork network, ChangeOptions options) 
     BigInteger version = network.view().version();
     options.await(() -> MachineHealth.firstNotReady(MachineHealth.of(machines), version));
     ContractSettings settings = network.view().settings();
-    ReleaseRequirement.ofMembers(SettingsCodec.decode(settings), ReleaseSettings.in(settings))
+    ReleaseRequirement.ofMembers(
+            ReleaseSettings.in(settings), SettingsCodec.decode(settings).allowsLongLifetimes())
         .ifPresent(requirement -> options.await(() -> firstTooOld(machines, requirement)));
   }
 

@@ -44,7 +44,8 @@ public abstract sealed class Coordination
     }
     if (operation instanceof Operation.CompareAndSet request) {
       boolean excludesReference =
-          ReleaseRequirement.ofMembers(view.settings(), view.releases()).isPresent();
+          ReleaseRequirement.ofMembers(view.releases(), view.settings().allowsLongLifetimes())
+              .isPresent();
       return new ConditionalCoordination(request, context, excludesReference);
     }
     return operation instanceof Operation.ListKeys list

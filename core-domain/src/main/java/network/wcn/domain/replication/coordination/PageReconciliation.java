@@ -256,7 +256,7 @@ final class PageReconciliation {
   private void spread(Bytes field, StoredRecord merged, Map<Integer, ReplicaState> states) {
     long now = context.nowUnixSeconds();
     states.forEach((replica, held) -> {
-      if (!skipsRepairs && !held.holds(Optional.of(merged), now) && !unrepaired.contains(replica)) {
+      if (!held.holds(Optional.of(merged), now) && !skipsRepairs && !unrepaired.contains(replica)) {
         round.awaitedRepairs++;
         calls.repair(replica, round.number, map.field(field), merged);
       }

@@ -1,4 +1,4 @@
-package network.wcn.cli.admin;
+package network.wcn.cli.probe;
 
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 
 /** Asks all nodes of some operators the same question at once. */
-final class ListedNodes {
+public final class ListedNodes {
   private static final int MAX_CONCURRENT_PROBES = 1_000;
 
   /**
@@ -18,9 +18,9 @@ final class ListedNodes {
    *
    * @param operator its operator's slot, name and account, for people
    */
-  record Node(int slot, String operator, NodeEndpoint endpoint) {
+  public record Node(int slot, String operator, NodeEndpoint endpoint) {
     /** Returns a sentence about this node. */
-    String describe(String predicate) {
+    public String describe(String predicate) {
       return "%s: node %s at %s:%d %s"
           .formatted(
               operator, endpoint.peerId(), endpoint.address(), endpoint.primaryPort(), predicate);
@@ -29,7 +29,7 @@ final class ListedNodes {
 
   /** What one node is asked; blocks. */
   @FunctionalInterface
-  interface Question<T> {
+  public interface Question<T> {
     Optional<T> ask(NodeProbe probe, Node node) throws InterruptedException;
   }
 
@@ -39,7 +39,8 @@ final class ListedNodes {
    * Returns the answers that are not empty, in the order of the nodes; none while the cluster key
    * is not confirmed.
    */
-  static <T> List<T> ask(ContractSession session, List<Integer> slots, Question<T> question) {
+  public static <T> List<T> ask(
+      ContractSession session, List<Integer> slots, Question<T> question) {
     if (!session.mayAskNodes()) {
       return List.of();
     }

@@ -1,17 +1,20 @@
-package network.wcn.cli.admin;
+package network.wcn.cli.probe;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.port.rpc.LinkException;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Asks nodes whether they and their databases meet a {@link ReleaseRequirement}.
@@ -19,10 +22,24 @@ import network.wcn.port.rpc.LinkException;
  * @param mayBeDown whether to pass over nodes that do not answer
  */
 public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
+  /** The description of {@code --force} where a release is finalized. */
+  public static final String FORCE =
+      "Skip nodes that are unreachable. If they run an earlier release, they must be upgraded before they start again.";
+
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+  /** Fails unless all members run the release of this program, or that is finalized already. */
+  public static void requireToFinalize(ContractSession session, boolean mayBeDown) {
+    Release release = BuildVersion.current().release();
+    if (ReleaseSettings.in(session.view().settings()).canFinalize(release)) {
+      session.requireConfirmedKey();
+      new ReleaseCheck(ReleaseRequirement.toFinalize(release), mayBeDown)
+          .require(session, allSlots(session), "finalizing");
+    }
+  }
+
   /** Returns the slots of all operators, also those without data: they coordinate operations. */
-  static List<Integer> allSlots(ContractSession session) {
+  public static List<Integer> allSlots(ContractSession session) {
     return IntStream.range(0, session.view().operatorSlots().size())
         .filter(slot -> session.view().operatorSlots().get(slot).isPresent())
         .boxed()
@@ -34,7 +51,7 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
    *
    * @param purpose what needs it, such as "placements"
    */
-  void require(ContractSession session, List<Integer> slots, String purpose) {
+  public void require(ContractSession session, List<Integer> slots, String purpose) {
     if (!mayBeDown && !session.mayAskNodes()) {
       throw new CommandException(
           "cannot check which releases the nodes run: the cluster key is not confirmed");
