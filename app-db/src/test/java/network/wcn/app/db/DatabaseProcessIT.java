@@ -233,7 +233,7 @@ class DatabaseProcessIT {
             RepairProgress.NONE,
             Optional.of(new ServerReleases(finalized, Optional.of(finalized))));
     link.call(
-        StorageMethod.REPAIR,
+        StorageMethod.REPAIR_DATABASE,
         RepairCodec.encodeRequest(checkIn),
         Deadline.after(Ticker.system(), TIMEOUT),
         CallOutcome.completing(new CompletableFuture<>()));
