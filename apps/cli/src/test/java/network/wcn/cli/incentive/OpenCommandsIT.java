@@ -14,6 +14,7 @@ import java.util.Map;
 import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.IncentiveCall;
@@ -172,8 +173,9 @@ class OpenCommandsIT {
                 ALICE, "governance propose settings --max-operator-data-bytes 9 --description Why"))
         .contains("at least 1024 bytes of operator data");
     String dryRun = " --description Why --dry-run";
-    assertThat(chain.refused(ALICE, "governance propose finalize-release" + dryRun))
-        .contains("cluster key");
+    String finalize = "governance propose finalize-release --encryption-key " + "05".repeat(32);
+    assertThat(chain.done(ALICE, finalize + " --skip-key-check" + dryRun).out())
+        .contains("release " + BuildVersion.current().release().withoutPatch() + " is finalized");
     assertThat(chain.done(ALICE, "governance propose call " + address(BOB) + ":12" + dryRun).told())
         .contains("is not a contract");
   }
