@@ -173,6 +173,7 @@ class HouseTest {
               "network.wcn.client",
               "network.wcn.app.base..",
               "network.wcn.domain",
+              "network.wcn.domain.draft",
               "network.wcn.domain.identity",
               "network.wcn.domain.record",
               "network.wcn.domain.operation",

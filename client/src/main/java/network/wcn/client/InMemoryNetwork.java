@@ -69,6 +69,7 @@ public final class InMemoryNetwork {
 
   private final AtomicLong unixMicros = new AtomicLong(WallClock.system().unixMicros());
   private volatile boolean isAvailable = true;
+  private volatile boolean hasAtomicKeys = true;
 
   @GuardedBy("itself")
   private final Deque<Staged> staged = new ArrayDeque<>();
@@ -142,6 +143,14 @@ public final class InMemoryNetwork {
   }
 
   /**
+   * Chooses whether this is a network that has finalized release 0.7.0, as it is at first. Clients
+   * learn of that when they connect; see {@link Records#hasAtomicKeys}.
+   */
+  public void setAtomicKeys(boolean available) {
+    hasAtomicKeys = available;
+  }
+
+  /**
    * Makes the next request of any client fail without taking effect. Failures are used up in the
    * order of these calls, one for each request; a retry is a request, too. A timeout is reported
    * immediately.
@@ -178,7 +187,7 @@ public final class InMemoryNetwork {
                   || (operation instanceof Operation.Batch batch
                       && batch.parts().stream().anyMatch(Operation.Write.class::isInstance))
                   || operation instanceof Operation.Write
-                  || operation instanceof Operation.CompareAndSet)
+                  || operation.isConditional())
           .map(_ -> staged.remove());
     }
   }
@@ -210,7 +219,7 @@ public final class InMemoryNetwork {
     }
     if (failure.get().appliesWrite) {
       StorageResponse _ = answer(operation);
-      if (operation instanceof Operation.CompareAndSet) {
+      if (operation.isConditional()) {
         refusal(Refusal.internal(STAGED).withUnknownOutcome()).accept(outcome);
         return;
       }
@@ -219,6 +228,9 @@ public final class InMemoryNetwork {
   }
 
   private StorageResponse answer(Operation operation) {
+    if (operation instanceof Operation.OfKey && !hasAtomicKeys) {
+      return StorageResponse.of(Refusal.Kind.NO_ATOMIC_KEYS.refusal());
+    }
     return isAvailable
         ? store.apply(operation, maxTtl, now().toEpochMilli())
         : StorageResponse.of(Refusal.network("the in-memory network was made unavailable"));
@@ -265,7 +277,7 @@ public final class InMemoryNetwork {
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
       if (method.equals(StorageMethod.GET_TIME)) {
         // Clients have the network's own clock, so there is nothing to correct.
-        outcome.answered(TimeCodec.encode(OptionalLong.empty(), maxTtl));
+        outcome.answered(TimeCodec.encode(OptionalLong.empty(), maxTtl, hasAtomicKeys));
         return;
       }
       serve(StorageCodec.decodeRequest(method, request).operation(), outcome);

@@ -11,20 +11,29 @@ import java.util.TreeMap;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.conditional.DecisionLog;
+import network.wcn.domain.replication.conditional.KeyDecision;
+import network.wcn.domain.replication.conditional.KeyLog;
+import network.wcn.domain.replication.conditional.KeyReads;
+import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -32,12 +41,18 @@ import network.wcn.domain.replication.reads.StorageReads;
 
 /** Answers operations from records in memory, by the rules that nodes and databases follow. */
 final class InMemoryStore {
+  /** No coordinator goes on where a scan gives up. */
+  private static final PageLimits LIMITS =
+      new PageLimits(
+          PageLimits.DEFAULT.maxEntries(), PageLimits.DEFAULT.maxBytes(), Integer.MAX_VALUE);
+
   private final Map<RecordKey, StoredRecord> singles = new HashMap<>();
   private final Map<MapKey, NavigableMap<Bytes, StoredRecord>> maps = new HashMap<>();
   private final Map<RecordKey, DecisionLog> logs = new HashMap<>();
+  private final Map<MapKey, KeyLog> keyLogs = new HashMap<>();
   private final Reader reader = new Reader();
   private final StorageReads reads =
-      new StorageReads(reader, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false);
+      new StorageReads(reader, LIMITS, () -> MissingShards.NONE, () -> false);
 
   synchronized StorageResponse apply(Operation operation, Duration maxTtl, long nowUnixMillis) {
     long nowUnixSeconds = nowUnixMillis / 1_000;
@@ -51,6 +66,8 @@ final class InMemoryStore {
       case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowUnixMillis);
       case Operation.Batch batch -> applyAll(batch, maxTtl, nowUnixMillis);
       case Operation.CompareAndSet conditional -> StorageResponse.of(decide(conditional, now));
+      case Operation.ReadKey(var selection) -> readKey(selection, nowUnixMillis);
+      case Operation.UpdateKey update -> updateKey(update, nowUnixMillis);
       case Operation.ListKeys list ->
           KeyScan.answer(
               list, KeyScan.Records.of(inOrder()).shownBy(now), reads.missing(), nowUnixSeconds);
@@ -79,10 +96,48 @@ final class InMemoryStore {
     RecordKey key = request.recordKey();
     DecisionLog.Proposal chosen =
         logs.getOrDefault(key, DecisionLog.EMPTY)
-            .decide(request, Acceptor.observe(key, reader.read(key), now), now.nowUnixSeconds());
+            .decide(
+                request,
+                Acceptor.observe(key, MapHeaderReader.read(key, reader::read), now),
+                now.nowUnixSeconds());
     logs.put(key, chosen.log());
     chosen.log().write().ifPresent(write -> merge(key, write));
     return chosen.answer();
+  }
+
+  private StorageResponse readKey(KeySelection selection, long nowUnixMillis) {
+    long second = nowUnixMillis / 1_000;
+    StorageResponse response =
+        KeyReads.answer(
+            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, second),
+            reads,
+            nowUnixMillis);
+    return response instanceof StorageResponse.Succeeded(_, var metadata)
+            && metadata.orElseThrow() instanceof ReplicaMetadata.OfKey ofKey
+        ? StorageResponse.of(new Answer.Snapshot(ofKey.view().snapshot(second).at(nowUnixMillis)))
+        : response;
+  }
+
+  /** Sweeps at once, so that nothing else has to apply range writes. */
+  private StorageResponse updateKey(Operation.UpdateKey update, long nowUnixMillis) {
+    MapKey key = update.selection().key();
+    KeyDecision.Proposal chosen =
+        KeyDecision.alone(update, keyLogs.getOrDefault(key, KeyLog.EMPTY), reader, nowUnixMillis);
+    keyLogs.put(key, chosen.log().withoutWrites());
+    chosen.log().writes().forEach(this::merge);
+    chosen
+        .log()
+        .writes()
+        .forEach((place, write) -> MapSweep.neededFor(place, write).ifPresent(this::sweep));
+    return chosen.response();
+  }
+
+  private void sweep(MapSweep first) {
+    for (Optional<MapSweep> next = Optional.of(first); next.isPresent(); ) {
+      MapSweep.Page page = next.get().nextPage(reader);
+      page.writes().forEach(this::merge);
+      next = page.next();
+    }
   }
 
   private NavigableMap<RecordKey, StoredRecord> inOrder() {

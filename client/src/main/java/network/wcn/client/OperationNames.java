@@ -22,6 +22,8 @@ final class OperationNames {
               conditional.write() instanceof Operation.Set ? "setIf" : "delIf";
           case Operation.Batch batch ->
               batch.stopsIfFound() ? of(batch.parts().getFirst()) : "pipeline";
+          case Operation.ReadKey _ -> "readKey";
+          case Operation.UpdateKey _ -> "updateKey";
           case Operation.ListKeys _ -> "listKeys";
         };
     boolean isField =

@@ -164,7 +164,7 @@ public final class RecordHandle {
             .orElse(before));
   }
 
-  private static Updated await(CompletableFuture<Updated> update) {
+  static <T> T await(CompletableFuture<T> update) {
     try {
       return Futures.await(update);
     } catch (CancellationException e) {

@@ -12,6 +12,7 @@ import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.operation.MapScan;
 import network.wcn.client.internal.operation.NamespaceOperations;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
@@ -115,6 +116,24 @@ public final class Records {
   /** Like {@link #at(Bytes, Bytes)}, with strings. */
   public RecordHandle at(String key, String field) {
     return at(Utf8.encode(key), Utf8.encode(field));
+  }
+
+  /** Returns the atomic reads and updates of the map and the single record with this key. */
+  public KeyHandle key(Bytes key) {
+    return new KeyHandle(operations, key, Wanted.VALUES);
+  }
+
+  /** Returns {@link #key(Bytes)} for a key in UTF-8. */
+  public KeyHandle key(String key) {
+    return key(Utf8.encode(key));
+  }
+
+  /**
+   * Returns whether {@link #key} works here: the network has finalized release 0.7.0, and this is
+   * no verified namespace. A client learns of the finalization within about a minute.
+   */
+  public boolean hasAtomicKeys() {
+    return operations.hasAtomicKeys();
   }
 
   /**

@@ -128,6 +128,7 @@ class FuzzTest {
     operations();
     directCalls();
     batches();
+    atomicKeys();
     instances();
     errorResponses();
     transfers();
@@ -303,6 +304,26 @@ class FuzzTest {
         List.of(Bytes.fromHex("00f757434e040b01090106f757434e020109")));
   }
 
+  private void atomicKeys() {
+    List<JsonNode> calls = Vectors.read("atomic-keys.json").findParents("request");
+    for (RpcMethod method : List.of(StorageMethod.GET_EXP, StorageMethod.HGET)) {
+      Function<String, List<Bytes>> samples =
+          part ->
+              calls.stream()
+                  .filter(call -> call.required("method").asInt() == method.id())
+                  .map(call -> Vectors.hex(call, part))
+                  .toList();
+      add(
+          "StorageCodec.decodeRequest",
+          r -> StorageCodec.decodeRequest(method, r),
+          samples.apply("request"));
+      add(
+          "StorageCodec.decodeResponse",
+          r -> StorageCodec.decodeResponse(method, r),
+          samples.apply("response"));
+    }
+  }
+
   private void instances() {
     String operator = "11".repeat(20);
     String network = "22".repeat(20) + "05";
@@ -349,6 +370,12 @@ class FuzzTest {
         "TimeCodec.decodeMaxTtl",
         again(TimeCodec::decodeMaxTtl, max -> TimeCodec.encode(OptionalLong.empty(), max)),
         List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.UNLIMITED)));
+    add(
+        "TimeCodec.decodeHasAtomicKeys",
+        again(
+            TimeCodec::decodeHasAtomicKeys,
+            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true)));
     add(
         "TimeCodec.decode",
         again(TimeCodec::decode, TimeCodec::encode),

@@ -90,6 +90,15 @@ public final class HybridLogicalClock {
     } else if (asked instanceof Operation.CompareAndSet write
         && answer instanceof Answer.Decided decided) {
       observe(write.recordKey(), decided.version(), wallMicros);
+    } else if (asked instanceof Operation.UpdateKey update
+        && answer instanceof Answer.Decided decided) {
+      update.selection().named().forEach(key -> observe(key, decided.version(), wallMicros));
+    } else if (asked instanceof Operation.ReadKey(var selection)
+        && answer instanceof Answer.Snapshot(var snapshot)) {
+      snapshot
+          .named()
+          .getFirst()
+          .ifPresent(record -> observe(selection.single(), record.version(), wallMicros));
     } else if (asked instanceof Operation.Batch batch
         && answer instanceof Answer.Batch(var answers)) {
       for (int i = 0; i < answers.size(); i++) {

@@ -36,6 +36,9 @@ public record Namespace(OperatorId operator, int index) {
   /** Where replicas keep the promises and logs of conditional writes: no client may use it. */
   public static final Namespace OF_BALLOTS = new Namespace(OperatorId.ZERO, 253);
 
+  /** Where replicas keep the headers of maps: no client may use it. */
+  public static final Namespace OF_MAP_HEADERS = new Namespace(OperatorId.ZERO, 252);
+
   private static final Pattern FORM = Pattern.compile("([^/]*)/\\+?0*([0-9]{1,3})");
 
   /**

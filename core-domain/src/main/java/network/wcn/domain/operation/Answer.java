@@ -60,4 +60,7 @@ public sealed interface Answer {
       answers = List.copyOf(answers);
     }
   }
+
+  /** Answers {@link Operation.ReadKey}. */
+  record Snapshot(KeySnapshot snapshot) implements Answer {}
 }

@@ -27,6 +27,11 @@ public sealed interface Operation {
   /** Returns the key that decides the shard. */
   Bytes key();
 
+  /** Returns whether this is a write that is decided by Paxos, and applied at most once. */
+  default boolean isConditional() {
+    return this instanceof CompareAndSet || this instanceof UpdateKey;
+  }
+
   /** An operation that changes nothing that clients can see. */
   sealed interface Read extends Operation {}
 
@@ -265,6 +270,69 @@ public sealed interface Operation {
     @Override
     public Bytes key() {
       return parts.getFirst().key();
+    }
+  }
+
+  /**
+   * An atomic step on the single record and the map with one key. It needs a network that has
+   * finalized 0.7.0.
+   *
+   * @see "docs/internals/atomic-keys.md"
+   */
+  sealed interface OfKey extends Extension {
+    KeySelection selection();
+
+    @Override
+    default Namespace namespace() {
+      return selection().key().namespace();
+    }
+
+    @Override
+    default Bytes key() {
+      return selection().key().key();
+    }
+  }
+
+  /** Asks for a {@link KeySnapshot}. */
+  record ReadKey(KeySelection selection) implements OfKey {}
+
+  /**
+   * Applies all of a change if a condition holds, and otherwise none of it. An empty change always
+   * conflicts, and so keeps an earlier request with its ID from being applied later.
+   *
+   * @param refusalOfGrowth the answer if it would need more space. Only the coordinator's admission
+   *     sets this, and it is not sent
+   */
+  record UpdateKey(
+      KeyCondition condition,
+      KeyChange change,
+      UpdateId id,
+      Turn turn,
+      Optional<Refusal> refusalOfGrowth)
+      implements OfKey {
+    public UpdateKey {
+      if (change.named().size() != 1 + condition.selection().fields().size()) {
+        throw new IllegalArgumentException("a change needs an entry for each named record");
+      }
+    }
+
+    public UpdateKey(KeyCondition condition, KeyChange change, UpdateId id, Turn turn) {
+      this(condition, change, id, turn, Optional.empty());
+    }
+
+    /** Returns the request that completes the update {@code id}, or cancels it for good. */
+    public static UpdateKey settling(MapKey key, UpdateId id) {
+      KeySelection selection = KeySelection.of(key);
+      return new UpdateKey(
+          new KeyCondition(selection, 0, false, id.time().micros() / 1_000),
+          KeyChange.none(selection),
+          id,
+          new Turn(id.time(), 0));
+    }
+
+    @Override
+    public KeySelection selection() {
+      return condition.selection();
     }
   }
 }

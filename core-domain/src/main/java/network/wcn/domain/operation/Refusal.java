@@ -48,6 +48,11 @@ public record Refusal(Code code, Optional<String> message) {
     PAGE_TOO_LARGE(
         INVALID_PREFIX
             + "the keys of one shard are too large to be listed together; give a longer prefix"),
+    /** The selected records of a key do not fit into one message. */
+    KEY_TOO_LARGE(INVALID_PREFIX + "the fields are too large to be read in one atomic step"),
+    /** The network has not finalized the release that has atomic keys. */
+    NO_ATOMIC_KEYS(
+        "atomic steps on a whole key need a network that has finalized release 0.7.0 or later"),
     /** Any other refusal. */
     OTHER("");
 

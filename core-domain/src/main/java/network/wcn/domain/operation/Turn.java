@@ -1,5 +1,7 @@
 package network.wcn.domain.operation;
 
+import java.time.Duration;
+import java.util.Optional;
 import network.wcn.domain.record.RecordVersion;
 
 /**
@@ -34,5 +36,23 @@ public record Turn(RecordVersion since, int holdMillis) {
   public boolean precedes(Turn other) {
     return other.since.isAfter(since)
         && other.since.unixSeconds() - since.unixSeconds() < MAX_AGE_SECONDS;
+  }
+
+  /** Returns who has the turn after a request with this one has lost, if {@code held} had it. */
+  public Optional<Turn> claim(Optional<Turn> held) {
+    return holdMillis > 0 && held.stream().noneMatch(other -> other.precedes(this))
+        ? Optional.of(this)
+        : held;
+  }
+
+  /**
+   * Returns how long a request with this turn waits before it makes a proposal, which may take away
+   * the turn that another client has {@code held}.
+   */
+  public Duration delay(Optional<Turn> held, Optional<Turn> proposed) {
+    return Duration.ofMillis(
+        held.filter(other -> other.precedes(this) && proposed.isEmpty())
+            .map(Turn::holdMillis)
+            .orElse(0));
   }
 }

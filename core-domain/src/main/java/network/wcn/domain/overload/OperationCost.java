@@ -33,9 +33,10 @@ public enum OperationCost {
       return LISTING;
     }
     if (operation instanceof Operation.MapRead
+        || (operation instanceof Operation.ReadKey(var selection) && selection.leadingCount() > 1)
         || RequestLimits.sizeBytes(operation) > MAX_CHEAP_BYTES) {
       return COSTLY;
     }
-    return operation instanceof Operation.CompareAndSet ? CONDITIONAL : CHEAP;
+    return operation.isConditional() ? CONDITIONAL : CHEAP;
   }
 }

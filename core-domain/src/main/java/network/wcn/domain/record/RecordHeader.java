@@ -50,6 +50,14 @@ public record RecordHeader(
   }
 
   /**
+   * Returns whether this has a live expiration from a TTL change. If it has no value, replicas that
+   * have missed the change may hold one.
+   */
+  public boolean mayExtendValue(long nowUnixSeconds) {
+    return expirationVersion.isAfter(payloadVersion) && !expiration.isPast(nowUnixSeconds);
+  }
+
+  /**
    * Returns whether this record still takes part in merges at {@code nowUnixSeconds}. It does if it
    * is live, or recent enough that it may have to block a delayed older write.
    */

@@ -47,4 +47,9 @@ public record NetworkReleases(Optional<Release> finalized, Optional<Required> re
   public Optional<Required> unmetBy(Release installed) {
     return required.filter(announced -> installed.isBefore(announced.release()));
   }
+
+  /** Returns whether servers may store the headers of maps and the logs of whole keys. */
+  public boolean hasAtomicKeys() {
+    return !canFinalize(new Release(0, 7, 0));
+  }
 }

@@ -36,6 +36,7 @@ import network.wcn.domain.replica.ReplicaEvent.Released;
 import network.wcn.domain.replica.ReplicaEvent.Reported;
 import network.wcn.domain.replica.ReplicaEvent.Requested;
 import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 
 /**
@@ -242,7 +243,11 @@ public final class Replica {
 
   /** Returns false for reads, and for repairs, which show that another replica holds a record. */
   public static boolean isClientWrite(StorageRequest request) {
-    return request.operation() instanceof Operation.Write && !ReplicaMessages.isRepair(request);
+    return switch (ReplicaMessages.fromWire(request).orElse(null)) {
+      case ReplicaRequest.AcceptKey _, ReplicaRequest.DecideKey _ -> true;
+      case null, default ->
+          request.operation() instanceof Operation.Write && !ReplicaMessages.isRepair(request);
+    };
   }
 
   /**

@@ -2,6 +2,7 @@ package network.wcn.domain.replication;
 
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -17,6 +18,12 @@ public interface GuardedWrite {
 
   /** Decides by {@code stored}, which returns records dead or alive. */
   Result decide(Function<RecordKey, Optional<StoredRecord>> stored);
+
+  /** Decides as {@link #decide(Function)} does, for a write that also scans the store. */
+  default Result decide(
+      Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changedInBatch) {
+    return decide(stored);
+  }
 
   /** What to merge into which records, all in one batch, and what to answer then. */
   record Result(Map<RecordKey, StoredRecord> incoming, StorageResponse response) {}

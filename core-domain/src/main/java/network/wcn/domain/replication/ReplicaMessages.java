@@ -2,11 +2,14 @@ package network.wcn.domain.replication;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,10 @@ public final class ReplicaMessages {
 
   /** How the reference implementation responds to a Paxos request or another extension. */
   public static final StorageResponse NOT_UNDERSTOOD = StorageResponse.of(NO_EXPIRATION);
+
+  /** Acknowledges a {@link ReplicaRequest.CommitKey}, which travels as a read. */
+  public static final StorageResponse COMMITTED =
+      StorageResponse.of(new Answer.Decided(Answer.Decided.Outcome.APPLIED, RecordVersion.NONE));
 
   private ReplicaMessages() {}
 
@@ -60,7 +67,31 @@ public final class ReplicaMessages {
           message(write, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
       case ReplicaRequest.ListKeys(var list, long now) ->
           message(list, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
+      case ReplicaRequest.ReadKey(var selection, var detail, long now) ->
+          message(
+              new Operation.ReadKey(selection),
+              keyspaceVersion,
+              new RequestTrailer.Read(detail, now));
+      case ReplicaRequest.PrepareKey(var selection, var ballot, var detail, long millis) ->
+          message(
+              new Operation.ReadKey(selection),
+              keyspaceVersion,
+              new RequestTrailer.KeyBallot(ballot, detail, millis, Optional.empty(), false));
+      case ReplicaRequest.AcceptKey accept ->
+          logMessage(accept, accept.log(), /* isChosen= */ false, keyspaceVersion);
+      case ReplicaRequest.CommitKey commit ->
+          logMessage(commit, commit.log(), /* isChosen= */ true, keyspaceVersion);
+      case ReplicaRequest.DecideKey(var update, long now) ->
+          message(update, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
     };
+  }
+
+  private static StorageRequest logMessage(
+      ReplicaRequest.KeyPaxos step, Bytes log, boolean isChosen, long keyspaceVersion) {
+    return message(
+        new Operation.ReadKey(KeySelection.of(step.key())),
+        keyspaceVersion,
+        new RequestTrailer.KeyBallot(step.ballot(), Detail.HEADERS, 0, Optional.of(log), isChosen));
   }
 
   private static StorageRequest message(
@@ -95,8 +126,24 @@ public final class ReplicaMessages {
           Optional.of(new ReplicaRequest.Decide(write, read.nowUnixSeconds()));
       case Operation.ListKeys list when trailer instanceof RequestTrailer.Read read ->
           Optional.of(new ReplicaRequest.ListKeys(list, read.nowUnixSeconds()));
+      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.Read read ->
+          Optional.of(new ReplicaRequest.ReadKey(selection, read.detail(), read.nowUnixSeconds()));
+      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.KeyBallot step ->
+          Optional.of(paxosStep(selection, step));
+      case Operation.UpdateKey update when trailer instanceof RequestTrailer.Read read ->
+          Optional.of(new ReplicaRequest.DecideKey(update, read.nowUnixSeconds()));
       case Operation.Extension _ -> Optional.empty();
     };
+  }
+
+  private static ReplicaRequest paxosStep(KeySelection selection, RequestTrailer.KeyBallot step) {
+    if (step.log().isEmpty()) {
+      return new ReplicaRequest.PrepareKey(
+          selection, step.number(), step.detail(), step.viewUnixMillis());
+    }
+    return step.isChosen()
+        ? new ReplicaRequest.CommitKey(selection.key(), step.number(), step.log().get())
+        : new ReplicaRequest.AcceptKey(selection.key(), step.number(), step.log().get());
   }
 
   /**
@@ -133,6 +180,21 @@ public final class ReplicaMessages {
    */
   public static StorageResponse vote(ReplicaMetadata.Vote vote, boolean lacksMap) {
     return new StorageResponse.Succeeded(lacksMap ? NO_MAP : NO_EXPIRATION, Optional.of(vote));
+  }
+
+  /** Returns a promise as {@link #vote} does, with the status of the log of the record's key. */
+  public static StorageResponse vote(
+      ReplicaMetadata.Vote vote, boolean lacksMap, LogStatus keyLog) {
+    return keyLog.equals(LogStatus.NONE)
+        ? vote(vote, lacksMap)
+        : new StorageResponse.Succeeded(
+            lacksMap ? NO_MAP : NO_EXPIRATION,
+            Optional.of(new ReplicaMetadata.BesideKeyLog(vote, keyLog)));
+  }
+
+  /** Returns the response to a request about a whole key. */
+  public static StorageResponse reply(ReplicaMetadata metadata) {
+    return new StorageResponse.Succeeded(NO_EXPIRATION, Optional.of(metadata));
   }
 
   /** Returns whether a {@link #vote} says that no map has the record's key. */

@@ -96,4 +96,32 @@ public sealed interface ReplicaMetadata {
       Optional<StoredRecord> accepted,
       Optional<StoredRecord> digest)
       implements ReplicaMetadata {}
+
+  /** The answer to {@link ReplicaRequest.ReadKey}. */
+  record OfKey(KeyView view, LogStatus log, long clockUnixMillis) implements ReplicaMetadata {}
+
+  /**
+   * The promise for a {@link ReplicaRequest.PrepareKey}.
+   *
+   * @param holds how many writes of the accepted log the replica has stored
+   * @param view empty if it is too large
+   * @param recordLogs the status of each named record's own log
+   */
+  record KeyPromise(
+      Vote vote,
+      LogStatus.Holds holds,
+      Optional<KeyView> view,
+      List<LogStatus> recordLogs,
+      long clockUnixMillis)
+      implements ReplicaMetadata {
+    public KeyPromise {
+      recordLogs = List.copyOf(recordLogs);
+    }
+  }
+
+  /** The promise for a record whose key has had an atomic update lately. */
+  record BesideKeyLog(Vote vote, LogStatus keyLog) implements ReplicaMetadata {}
+
+  /** The metadata of a read to which the replica has applied the range writes in {@code header}. */
+  record UnderMapHeader(ReplicaMetadata ofRead, StoredRecord header) implements ReplicaMetadata {}
 }

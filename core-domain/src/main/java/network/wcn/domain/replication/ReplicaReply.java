@@ -1,7 +1,9 @@
 package network.wcn.domain.replication;
 
+import java.util.Optional;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.coordination.Coordination;
 
 /** How a call to a replica ended, for the {@link Coordination} that made it. */
@@ -14,6 +16,22 @@ public sealed interface ReplicaReply {
   /** Returns whether the replica answered with a refusal of this kind. */
   default boolean isRefused(Refusal.Kind kind) {
     return this instanceof Answered(StorageResponse.Refused(var refusal)) && refusal.kind() == kind;
+  }
+
+  /** Returns the header whose range writes the replica has applied to its answer, if any. */
+  default Optional<StoredRecord> mapHeader() {
+    return this instanceof Answered(StorageResponse.Succeeded(_, var metadata))
+            && metadata.orElse(null) instanceof ReplicaMetadata.UnderMapHeader(_, var header)
+        ? Optional.of(header)
+        : Optional.empty();
+  }
+
+  /** Returns this reply with only the metadata of the read itself. */
+  default ReplicaReply withoutMapHeader() {
+    return this instanceof Answered(StorageResponse.Succeeded(var answer, var metadata))
+            && metadata.orElse(null) instanceof ReplicaMetadata.UnderMapHeader(var ofRead, _)
+        ? new Answered(new StorageResponse.Succeeded(answer, Optional.of(ofRead)))
+        : this;
   }
 
   /** The replica answered, maybe with a refusal. */

@@ -2,11 +2,14 @@ package network.wcn.domain.replication;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer.Detail;
 
 /**
  * What a coordinator asks of a replica. {@link ReplicaMessages} converts it to and from the {@link
@@ -71,4 +74,42 @@ public sealed interface ReplicaRequest {
    * @param nowUnixSeconds the coordinator's time
    */
   record ListKeys(Operation.ListKeys operation, long nowUnixSeconds) implements ReplicaRequest {}
+
+  /**
+   * Reads several records of one key.
+   *
+   * @param detail {@code FULL} for the values, or {@code DIGEST}
+   */
+  record ReadKey(KeySelection selection, Detail detail, long nowUnixSeconds)
+      implements ReplicaRequest {}
+
+  /** A Paxos request about a whole key. */
+  sealed interface KeyPaxos extends ReplicaRequest {
+    MapKey key();
+
+    RecordVersion ballot();
+  }
+
+  /** Asks for the promise to reject lower ballots, and for the records at the given time. */
+  record PrepareKey(
+      KeySelection selection, RecordVersion ballot, Detail detail, long viewUnixMillis)
+      implements KeyPaxos {
+    @Override
+    public MapKey key() {
+      return selection.key();
+    }
+  }
+
+  /** Proposes a key's log, in its stored form. */
+  record AcceptKey(MapKey key, RecordVersion ballot, Bytes log) implements KeyPaxos {}
+
+  /** Stores a chosen log and all of its writes in one batch. */
+  record CommitKey(MapKey key, RecordVersion ballot, Bytes log) implements KeyPaxos {}
+
+  /**
+   * Asks a key's only replica to run a whole atomic update.
+   *
+   * @param nowUnixSeconds the coordinator's time
+   */
+  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds) implements ReplicaRequest {}
 }

@@ -79,4 +79,22 @@ public sealed interface RequestTrailer {
       return this == ALL || this == RETAINED;
     }
   }
+
+  /**
+   * Asks for a Paxos step on the key that is read.
+   *
+   * @param detail how a promise shows the records
+   * @param log to accept or commit; without one, the replica is asked to promise
+   */
+  record KeyBallot(
+      RecordVersion number,
+      Detail detail,
+      long viewUnixMillis,
+      Optional<Bytes> log,
+      boolean isChosen)
+      implements RequestTrailer {
+    public KeyBallot {
+      var _ = new Ballot(number, log); // It has the same requirements.
+    }
+  }
 }

@@ -37,7 +37,9 @@ public interface OperatorRoute<N> {
 
   /** Notes how a call for this operator's replica ended, whichever way it took. */
   default void replied(Operation operation, ReplicaReply reply, long tookNanos) {
-    if (operation instanceof Operation.Read read) {
+    Operation timed =
+        operation instanceof Operation.OfKey atomic ? ReadLatency.comparableTo(atomic) : operation;
+    if (timed instanceof Operation.Read read) {
       readLatency().add(read, reply, tookNanos, roundTripNanos());
     }
   }

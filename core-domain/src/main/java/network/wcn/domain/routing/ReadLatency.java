@@ -1,6 +1,7 @@
 package network.wcn.domain.routing;
 
 import java.time.Duration;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
@@ -25,6 +26,14 @@ public final class ReadLatency {
 
   private volatile long recordNanos;
   private volatile long mapNanos;
+
+  /** Returns a plain read that takes about as long as one round of an atomic step. */
+  static Operation.Read comparableTo(Operation.OfKey atomic) {
+    KeySelection selection = atomic.selection();
+    return selection.leadingCount() > 1 && !atomic.isConditional()
+        ? new Operation.HCard(selection.key())
+        : new Operation.GetExp(selection.single());
+  }
 
   /** Notes how a read ended, and how long that took. */
   void add(Operation.Read read, ReplicaReply reply, long tookNanos, long roundTripNanos) {

@@ -30,6 +30,10 @@ public final class ReadPlanner {
       // Ballots ask the same majority each time, and never all at once.
       return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> 1);
     }
+    if (operation instanceof Operation.OfKey atomic) {
+      IntSupplier turn = atomic.isConditional() ? () -> 1 : nextTurn;
+      return plan(ReadLatency.comparableTo(atomic), replicas, routes, turn);
+    }
     if (!(operation instanceof Operation.Read read)) {
       return ReadPlan.ofAll(replicas);
     }

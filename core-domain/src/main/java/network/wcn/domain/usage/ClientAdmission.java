@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.verified.SignedRecord;
 
@@ -29,9 +30,14 @@ public record ClientAdmission(Quotas quotas, UsageReport usage) {
 
   /**
    * Applies only the storage quotas, as a direct call needs. Within its quota, an operation runs at
-   * once. Beyond it, a write of a value has to pass a {@link GrowthCheck}.
+   * once. Beyond it, a write of a value has to pass a {@link GrowthCheck}. An atomic update is
+   * checked when it is decided.
    */
   public Verdict checkQuota(PeerId client, Operation operation) {
+    if (operation instanceof Operation.UpdateKey(var condition, var change, var id, var turn, _)) {
+      Optional<Refusal> overQuota = quotas.storageRefusal(client, operation.namespace(), usage);
+      return new Verdict.Run(new Operation.UpdateKey(condition, change, id, turn, overQuota));
+    }
     return valueWriteOf(operation)
         .flatMap(write ->
             quotas
@@ -47,7 +53,11 @@ public record ClientAdmission(Quotas quotas, UsageReport usage) {
               ? Optional.empty()
               : Optional.of(set);
       case Operation.CompareAndSet conditional -> valueWriteOf(conditional.write());
-      case Operation.Read _, Operation.ListKeys _, Operation.Del _, Operation.SetExp _ ->
+      case Operation.Read _,
+          Operation.ListKeys _,
+          Operation.Del _,
+          Operation.SetExp _,
+          Operation.OfKey _ ->
           Optional.empty();
       case Operation.Batch _ ->
           throw new IllegalArgumentException("each part of a batch has its own admission");

@@ -37,7 +37,7 @@ public final class OperationMeter {
   }
 
   private static boolean isWrite(Operation operation) {
-    return operation instanceof Operation.Write || operation instanceof Operation.CompareAndSet;
+    return operation instanceof Operation.Write || operation.isConditional();
   }
 
   /**

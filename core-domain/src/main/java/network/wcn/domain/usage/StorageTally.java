@@ -8,6 +8,8 @@ import java.util.Set;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -18,7 +20,8 @@ import network.wcn.domain.record.StoredRecord;
  *
  * <p>A record counts if it had not expired when the scan began. That time is fixed, so a write
  * subtracts exactly what was once added for the record that it replaces. Later expirations show
- * only in the next tally.
+ * only in the next tally. So do the headers of maps, each of which counts as a record of its map's
+ * namespace.
  */
 public final class StorageTally {
   static final int MAX_NAMESPACES = 10_000;
@@ -69,7 +72,8 @@ public final class StorageTally {
   }
 
   private void count(Entry entry, int sign) {
-    Namespace namespace = entry.key.namespace();
+    Namespace namespace =
+        MapHeader.mapOf(entry.key).map(MapKey::namespace).orElse(entry.key.namespace());
     ShardId shard = ShardId.of(entry.key.key());
     boolean isInternal =
         namespace.equals(Namespace.OF_NODES) || namespace.equals(Namespace.OF_BALLOTS);

@@ -17,6 +17,8 @@ import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 
 /**
  * Makes clusters for tests. The operator of slot i has the ID of 20 bytes i + 1; its data is one
@@ -129,12 +131,22 @@ public final class ViewFixture {
         new FakeData(), layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of));
   }
 
+  /** Returns six operators that have finalized the release with atomic keys. */
+  public static ClusterView finalized() {
+    FakeData data = new FakeData();
+    data.releases = NetworkReleases.NONE.finalizing(new Release(0, 7, 0));
+    return new ClusterViewReader(data, layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of))
+        .read(sixOperators())
+        .orElseThrow();
+  }
+
   public static ClusterView view(ContractView contract) {
     return reader().read(contract).orElseThrow();
   }
 
   /** Reads the data that the fixture writes. */
   static final class FakeData implements ContractDataReader {
+    NetworkReleases releases = NetworkReleases.NONE;
     int decodedCount;
     Map<Integer, Placement> placements = Map.of();
 
@@ -150,6 +162,11 @@ public final class ViewFixture {
           "operator " + number,
           List.of(node(number, 0), node(number, 1)),
           List.of(AuthorizedClient.of(peer(number, 100), 1, 255)));
+    }
+
+    @Override
+    public NetworkReleases releases(ContractSettings settings) {
+      return releases;
     }
 
     private static NodeEndpoint node(int operator, int number) {

@@ -14,6 +14,7 @@ import network.wcn.simulator.AbsenceSimulation;
 import network.wcn.simulator.ClockSimulation;
 import network.wcn.simulator.CombinedSimulation;
 import network.wcn.simulator.ConditionalSimulation;
+import network.wcn.simulator.KeySimulation;
 import network.wcn.simulator.MixedSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.SeededBugs;
@@ -111,6 +112,11 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
               + " single seed, prints each fault and operation.")
   private boolean isMixed;
 
+  @Option(
+      names = "--keys",
+      description = "Simulate concurrent atomic updates, deletes and TTL changes of whole maps.")
+  private boolean hasKeys;
+
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
@@ -124,12 +130,13 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
                 isConditional,
                 hasClockJumps,
                 hasCombinedFaults,
-                isMixed),
+                isMixed,
+                hasKeys),
             true)
         > 1) {
       throw new ParameterException(
           spec.commandLine(),
-          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined or --mixed");
+          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined or --mixed or --keys");
     }
     if (bugs) {
       Output output = Output.of(spec.commandLine());
@@ -142,6 +149,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       output.warnUnused("--clocks", "with --bugs");
       output.warnUnused("--combined", "with --bugs");
       output.warnUnused("--mixed", "with --bugs");
+      output.warnUnused("--keys", "with --bugs");
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -159,6 +167,9 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       return seeds == 1
           ? MixedSimulation.trace(seed, MixedSimulation.SETTINGS, out::println)
           : MixedSimulation.run(seed, MixedSimulation.SETTINGS);
+    }
+    if (hasKeys) {
+      return KeySimulation.run(seed, SimulationSettings.DEFAULT);
     }
     if (isConditional) {
       return ConditionalSimulation.run(seed, SimulationSettings.DEFAULT);
@@ -201,6 +212,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
                 + (hasClockJumps ? " --clocks" : "")
                 + (hasCombinedFaults ? " --combined" : "")
                 + (isMixed ? " --mixed" : "")
+                + (hasKeys ? " --keys" : "")
                 + (hasLiar ? " --liar" : "")
                 + (hasOutages ? " --outages" : ""));
       }

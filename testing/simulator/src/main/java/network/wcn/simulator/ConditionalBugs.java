@@ -16,7 +16,7 @@ final class ConditionalBugs {
           bug(
               "anyAcceptedLogIsTaken",
               0,
-              "ConditionalCoordination",
+              "BallotRound",
               ".reduce(StoredRecord::merge)",
               ".findFirst()"),
           bug("aRetryIsDecidedAgain", 0, "DecisionLog", "earlier.id == request.id()", "false"),
@@ -24,7 +24,7 @@ final class ConditionalBugs {
               "aChosenWriteIsNotCommitted",
               0,
               "ConditionalCoordination",
-              "chosen.uncommitted.isEmpty()",
+              "uncommitted.isEmpty()",
               "true"),
           bug(
               "differingRecordsAreNotRead",
@@ -57,7 +57,7 @@ final class ConditionalBugs {
               "DecisionLog",
               "observed.keepsTwoVersions()",
               "false"),
-          bug("aTurnIsIgnored", 0, "DecisionLog", "wanted.holdMillis() > 0", "false"));
+          bug("aTurnIsIgnored", 0, "Turn", "holdMillis > 0 &&", "false &&"));
 
   private ConditionalBugs() {}
 

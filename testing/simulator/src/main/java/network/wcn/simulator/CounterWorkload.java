@@ -1,5 +1,7 @@
 package network.wcn.simulator;
 
+import static network.wcn.simulator.SimulationException.require;
+
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -95,12 +97,6 @@ final class CounterWorkload {
   private void requireFairness() {
     clients.getFirst().next();
     new Client(4 * DISTANT_NANOS).increment(() -> untilNanos = 0);
-  }
-
-  private static void require(boolean holds, Promise promise, String otherwise) {
-    if (!holds) {
-      throw new SimulationException(promise, otherwise);
-    }
   }
 
   /** Returns the check of a read that begins now. */

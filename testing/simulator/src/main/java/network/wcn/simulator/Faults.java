@@ -89,7 +89,9 @@ final class Faults {
 
   /** Fills one disk completely, or all the others so far that they refuse only new values. */
   private void fillDisks(SimulatedOperator one, long lastsNanos) {
-    boolean isOne = world.kind != World.Kind.CONDITIONAL || random.nextBoolean();
+    boolean isOne =
+        (world.kind != World.Kind.CONDITIONAL && world.kind != World.Kind.KEYS)
+            || random.nextBoolean();
     for (SimulatedOperator operator : world.operators) {
       if (operator.equals(one) == isOne) {
         operator.database.disk.keepAt(

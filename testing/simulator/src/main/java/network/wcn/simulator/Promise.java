@@ -11,6 +11,7 @@ enum Promise {
   ANSWERS_ARE_TRUE("every answer is one that the writes allow"),
   CONDITIONS_HOLD(
       "a conditional write is applied once, to the record that it expects, or not at all"),
+  KEYS_ARE_ATOMIC("no read sees a part of an atomic update"),
   NOBODY_STARVES("a distant client can update a record that a near one keeps changing"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),

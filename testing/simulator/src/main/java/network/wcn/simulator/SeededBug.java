@@ -63,6 +63,7 @@ record SeededBug(
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
       case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings);
       case COMBINED -> CombinedSimulation.run(seed, settings);
+      case KEYS -> KeySimulation.run(seed, settings);
       case MIXED -> MixedSimulation.run(seed, settings);
       case WITH_OUTAGES -> OutageSimulation.run(seed, settings);
     };

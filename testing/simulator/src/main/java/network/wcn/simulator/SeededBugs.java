@@ -527,7 +527,8 @@ public final class SeededBugs {
               ConditionalBugs.ALL,
               ClockBugs.ALL,
               CombinedBugs.ALL,
-              MixedBugs.ALL)
+              MixedBugs.ALL,
+              KeyBugs.ALL)
           .flatMap(List::stream)
           .toList();
 }

@@ -39,6 +39,8 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 
 /**
  * Simulates the cluster's smart contract, whose events reach nodes late, or not at all. Now and
@@ -119,7 +121,11 @@ final class SimulatedChain {
 
   private PlainData data() {
     return new PlainData(
-        world.traits.propagationSeconds(), placements, world.liar.isPresent(), world.maxTtl);
+        world.traits.propagationSeconds(),
+        placements,
+        world.liar.isPresent(),
+        world.maxTtl,
+        world.kind == World.Kind.KEYS);
   }
 
   /** Returns the keyspace in force, and the one that a migration leads to. */
@@ -212,8 +218,16 @@ final class SimulatedChain {
       int propagationSeconds,
       List<Map<Integer, Placement>> placements,
       boolean allowsVerifiedNamespaces,
-      Duration maxTtl)
+      Duration maxTtl,
+      boolean isFinalized)
       implements ContractDataReader {
+    @Override
+    public NetworkReleases releases(ContractSettings settings) {
+      return isFinalized
+          ? NetworkReleases.NONE.finalizing(new Release(0, 7, 0))
+          : NetworkReleases.NONE;
+    }
+
     @Override
     public ClusterOperator operator(OperatorEntry entry) {
       int slot = Byte.toUnsignedInt(entry.data().at(0));

@@ -35,6 +35,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.replication.handler.DiskAdmission;
+import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
@@ -54,6 +55,8 @@ final class SimulatedDatabase {
 
   private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
+
+  private static final long SWEEP_DELAY_NANOS = 10 * World.SECOND;
 
   private final World world;
   boolean isOfReference;
@@ -79,7 +82,7 @@ final class SimulatedDatabase {
     this.world = world;
     this.isOfReference = isOfReference;
     this.clock = world.clocks.ofProcess();
-    this.store = new SimulatedStore(this::merge);
+    this.store = new SimulatedStore(this::merge, () -> world.after(SWEEP_DELAY_NANOS, this::sweep));
     this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
     StorageReads reads =
@@ -275,8 +278,7 @@ final class SimulatedDatabase {
       case ReplicaStep.CheckSignature check ->
           execute(check.next(SIGNATURES.mayStore(check.key(), check.record())), answer);
       case ReplicaStep.Respond(var response) -> answer.accept(response);
-      case ReplicaStep.ReadStore read ->
-          answer.accept(read.answer(store, () -> false, unixMillis()));
+      case ReplicaStep.Read read -> answer.accept(read.answer(store, () -> false, unixMillis()));
       case ReplicaStep.ScanKeys scan ->
           answer.accept(scan.answer(KeyScan.Records.of(store.content())));
       case ReplicaStep.Commit(var request, var key, var record) -> {
@@ -307,6 +309,28 @@ final class SimulatedDatabase {
     GuardedWrite.Result result = admission().admit(write.decide(store::read));
     result.incoming().forEach(store::writeAndSync);
     return result.response();
+  }
+
+  /** Sweeps all listed maps, and tries again later if this database is off or its disk is full. */
+  private void sweep() {
+    if (!MapSweep.listedIn(store).stream().allMatch(sweep -> up && sweepsToEnd(sweep))) {
+      world.after(
+          Math.max(SWEEP_DELAY_NANOS, Math.min(world.restNanos(), 600 * World.SECOND)),
+          this::sweep);
+    }
+  }
+
+  private boolean sweepsToEnd(MapSweep sweep) {
+    MapSweep.Page page = sweep.nextPage(store);
+    boolean isStored =
+        page.writes().entrySet().stream().allMatch(each -> write(each.getKey(), each.getValue()));
+    boolean hasEnded =
+        isStored
+            && page.next()
+                .map(this::sweepsToEnd)
+                .orElseGet(() -> write(sweep.entryKey(), sweep.endOfEntry()));
+    sync();
+    return hasEnded;
   }
 
   private DiskAdmission admission() {

@@ -18,6 +18,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.handler.MapSweep;
 
 /** The records of a simulated database: only synced ones survive a crash. */
 final class SimulatedStore implements RecordReader {
@@ -27,10 +28,12 @@ final class SimulatedStore implements RecordReader {
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Runnable> unsynced = new ArrayList<>();
   private final BinaryOperator<StoredRecord> merge;
+  private final Runnable whenSweepIsListed;
   private long sizeBytes;
 
   /** {@code merge} is given the stored record first. */
-  SimulatedStore(BinaryOperator<StoredRecord> merge) {
+  SimulatedStore(BinaryOperator<StoredRecord> merge, Runnable whenSweepIsListed) {
+    this.whenSweepIsListed = whenSweepIsListed;
     this.merge = merge;
   }
 
@@ -42,6 +45,11 @@ final class SimulatedStore implements RecordReader {
   /** Merges a record at once, ahead of those that wait for the next sync. */
   void writeAndSync(RecordKey key, StoredRecord incoming) {
     put(key, Optional.of(read(key).map(stored -> merge.apply(stored, incoming)).orElse(incoming)));
+    MapSweep.neededFor(key, incoming)
+        .ifPresent(sweep -> {
+          writeAndSync(sweep.entryKey(), sweep.entry());
+          whenSweepIsListed.run();
+        });
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {

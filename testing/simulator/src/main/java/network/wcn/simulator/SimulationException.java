@@ -7,4 +7,10 @@ public final class SimulationException extends RuntimeException {
   SimulationException(Promise broken, String how) {
     super("broken: " + broken + ". " + how);
   }
+
+  static void require(boolean holds, Promise promise, String otherwise) {
+    if (!holds) {
+      throw new SimulationException(promise, otherwise);
+    }
+  }
 }

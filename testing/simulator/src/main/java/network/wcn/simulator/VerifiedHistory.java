@@ -152,7 +152,7 @@ final class VerifiedHistory {
             read(recordKey(), answer, s -> mayBeLive(s) && s.expiration.equals(expiration.get()));
         case Answer.Cardinality(long count) -> checkCount(count);
         case Answer.Page(MapPage page) -> checkPage((Operation.HScan) operation, page);
-        case Answer.Decided _, Answer.Keys _, Answer.Batch _ ->
+        case Answer.Decided _, Answer.Keys _, Answer.Batch _, Answer.Snapshot _ ->
             throw new IllegalArgumentException("unexpected: " + answer);
       }
     }

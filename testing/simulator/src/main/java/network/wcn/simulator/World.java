@@ -70,7 +70,8 @@ final class World {
     WITH_CLOCK_JUMPS(ClockSimulation.class),
     CONDITIONAL(ConditionalSimulation.class),
     COMBINED(CombinedSimulation.class),
-    MIXED(MixedSimulation.class);
+    MIXED(MixedSimulation.class),
+    KEYS(KeySimulation.class);
 
     final Class<?> simulation;
 
@@ -108,6 +109,11 @@ final class World {
                       Optional.of(Geography.draw(random.split(), settings.operators())))
                   : drawn;
           case MIXED -> drawn.withMostOfReference(random.split(), settings.operators());
+          case KEYS ->
+              drawn.withOurReplicas(
+                  settings.operators() == 1
+                      ? Optional.of(Geography.draw(random.split(), 1))
+                      : drawn.geography());
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_CLOCK_JUMPS ->
               drawn.withOurReplicas(

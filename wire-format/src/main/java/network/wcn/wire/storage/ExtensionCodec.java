@@ -8,24 +8,28 @@ import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * Encodes conditional writes and listings, and their answers. Each travels as the trailer of a
- * {@code get_exp}. So every node passes it on, and who does not know it changes nothing, and shows
- * so by a plain answer.
+ * Encodes conditional writes, listings and atomic steps on a key, and their answers. Each travels
+ * as the trailer of a {@code get_exp}. So every node passes it on, and who does not know it changes
+ * nothing, and shows so by a plain answer.
  *
  * @see "docs/internals/protocol.md#compare-and-set-and-listing"
  */
 final class ExtensionCodec {
   static final int CONDITIONAL = 4;
   static final int LIST_KEYS = 5;
+  static final int READ_KEY = 6;
+  static final int UPDATE_KEY = 7;
 
   static final int DECIDED = 5;
   static final int KEYS = 6;
+  static final int SNAPSHOT = 7;
 
   /** The index of an outcome is its number on the wire. */
   private static final List<Outcome> OUTCOMES =
@@ -40,6 +44,7 @@ final class ExtensionCodec {
       case Operation.Batch batch -> batch.parts().getFirst();
       case Operation.CompareAndSet conditional -> new Operation.GetExp(conditional.recordKey());
       case Operation.ListKeys list -> new Operation.GetExp(list.namespace(), list.prefix());
+      case Operation.OfKey atomic -> new Operation.GetExp(atomic.selection().single());
     };
   }
 
@@ -60,6 +65,14 @@ final class ExtensionCodec {
         out.option(condition.valueHash(), PostcardWriter::bytes);
         out.u64(request.id());
       }
+      case Operation.ReadKey(var selection) -> {
+        out.variant(READ_KEY);
+        KeyCodec.writeSelection(out, selection);
+      }
+      case Operation.UpdateKey update -> {
+        out.variant(UPDATE_KEY);
+        KeyCodec.writeUpdate(out, update);
+      }
       case Operation.ListKeys list -> {
         out.variant(LIST_KEYS);
         out.u32(list.from().index());
@@ -71,6 +84,12 @@ final class ExtensionCodec {
   static Operation.Extension readOperation(PostcardReader in, int kind, RecordKey key) {
     if (kind == LIST_KEYS) {
       return new Operation.ListKeys(key.namespace(), key.key(), new ShardId(in.u32()), in.u32());
+    }
+    if (kind >= READ_KEY) {
+      MapKey whole = new MapKey(key.namespace(), key.key());
+      return kind == READ_KEY
+          ? new Operation.ReadKey(KeyCodec.readSelection(in, whole))
+          : KeyCodec.readUpdate(in, whole);
     }
     RecordVersion version = RecordCodec.readVersion(in);
     Operation.Write write =
@@ -116,7 +135,15 @@ final class ExtensionCodec {
     out.u32(page.endShard());
   }
 
+  static void writeSnapshot(PostcardWriter out, Answer.Snapshot answer) {
+    out.variant(SNAPSHOT);
+    KeyCodec.writeSnapshot(out, answer.snapshot());
+  }
+
   static Answer readAnswer(PostcardReader in, int kind) {
+    if (kind == SNAPSHOT) {
+      return new Answer.Snapshot(KeyCodec.readSnapshot(in));
+    }
     return kind == DECIDED
         ? new Answer.Decided(OUTCOMES.get(in.variant(OUTCOMES.size())), RecordCodec.readVersion(in))
         : new Answer.Keys(

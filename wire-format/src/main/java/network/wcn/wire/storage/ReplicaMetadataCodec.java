@@ -28,6 +28,11 @@ final class ReplicaMetadataCodec {
   private static final int PAUSED = 3;
   private static final int VOTE = 4;
 
+  // The numbers in between are those of answers, which use the same trailer.
+  private static final int OF_KEY = 8;
+  private static final int KEY_PROMISE = 9;
+  static final int BESIDE_KEY_LOG = 10;
+
   /** Nothing is known of the record. */
   private static final int ABSENT = 0;
 
@@ -76,13 +81,22 @@ final class ReplicaMetadataCodec {
         out.option(coveredUntil, PostcardWriter::bytes);
         writeFlag(out, endsAtDeadField);
       }
-      case ReplicaMetadata.Vote(var outbidBy, boolean isComplete, var accepted, var digest) -> {
-        out.variant(VOTE);
-        out.u64(outbidBy.micros());
-        out.bool(isComplete);
-        out.option(accepted, ReplicaMetadataCodec::writeStored);
-        out.option(digest, ReplicaMetadataCodec::writeStored);
+      case ReplicaMetadata.Vote vote -> writeVote(out, VOTE, vote);
+      case ReplicaMetadata.KeyPromise promise -> {
+        writeVote(out, KEY_PROMISE, promise.vote());
+        KeyCodec.writePromise(out, promise);
       }
+      case ReplicaMetadata.BesideKeyLog(var vote, var keyLog) -> {
+        writeVote(out, BESIDE_KEY_LOG, vote);
+        KeyCodec.writeStatus(out, keyLog);
+      }
+      case ReplicaMetadata.OfKey(var view, var log, long clockUnixMillis) -> {
+        out.variant(OF_KEY);
+        KeyCodec.writeView(out, view);
+        KeyCodec.writeStatus(out, log);
+        out.u64(clockUnixMillis);
+      }
+      case ReplicaMetadata.UnderMapHeader(var ofRead, _) -> write(out, ofRead, answer);
       case ReplicaMetadata.Paused(var retained, long forgottenByUnixSeconds) -> {
         out.variant(PAUSED);
         out.u64(forgottenByUnixSeconds);
@@ -123,6 +137,22 @@ final class ReplicaMetadataCodec {
     out.option(field.hiddenPayload(), PostcardWriter::bytes);
   }
 
+  private static void writeVote(PostcardWriter out, int kind, ReplicaMetadata.Vote vote) {
+    out.variant(kind);
+    out.u64(vote.outbidBy().micros());
+    out.bool(vote.isComplete());
+    out.option(vote.accepted(), ReplicaMetadataCodec::writeStored);
+    out.option(vote.digest(), ReplicaMetadataCodec::writeStored);
+  }
+
+  private static ReplicaMetadata.Vote readVote(PostcardReader in) {
+    return new ReplicaMetadata.Vote(
+        RecordCodec.readVersion(in),
+        in.bool(),
+        in.option(ReplicaMetadataCodec::readStored),
+        in.option(ReplicaMetadataCodec::readStored));
+  }
+
   private static void writeStored(PostcardWriter out, StoredRecord record) {
     RecordCodec.writeHeader(out, record.header());
     out.bytes(record.payload());
@@ -139,12 +169,12 @@ final class ReplicaMetadataCodec {
         yield new ReplicaMetadata.Paused(
             read(in, in.variant(PAUSED), answer), forgottenByUnixSeconds);
       }
-      case VOTE ->
-          new ReplicaMetadata.Vote(
-              RecordCodec.readVersion(in),
-              in.bool(),
-              in.option(ReplicaMetadataCodec::readStored),
-              in.option(ReplicaMetadataCodec::readStored));
+      case VOTE -> readVote(in);
+      case KEY_PROMISE -> KeyCodec.readPromise(in, readVote(in));
+      case BESIDE_KEY_LOG ->
+          new ReplicaMetadata.BesideKeyLog(readVote(in), KeyCodec.readStatus(in));
+      case OF_KEY ->
+          new ReplicaMetadata.OfKey(KeyCodec.readView(in), KeyCodec.readStatus(in), in.u64());
       case OF_RECORD -> readRecord(in, answered(answer));
       case OF_PAGE -> new ReplicaMetadata.OfPage(readFields(in, entries(answer)), readFlag(in));
       default ->

@@ -24,6 +24,9 @@ final class RequestCodec {
   private static final int BALLOT = 2;
   private static final int LONG_LIFETIME = 3;
 
+  /** Follows only an extension, so its number can be that of one. */
+  private static final int KEY_BALLOT = 4;
+
   /** The index of a detail is its number on the wire. */
   private static final List<Detail> DETAILS = List.of(Detail.FULL, Detail.HEADERS, Detail.DIGEST);
 
@@ -103,6 +106,19 @@ final class RequestCodec {
         out.u64(number.micros());
         out.option(log, PostcardWriter::bytes);
       }
+      case RequestTrailer.KeyBallot(
+              var number,
+              var detail,
+              long millis,
+              var log,
+              boolean isChosen) -> {
+        out.variant(KEY_BALLOT);
+        out.u64(number.micros());
+        out.variant(DETAILS.indexOf(detail));
+        out.u64(millis);
+        out.option(log, PostcardWriter::bytes);
+        out.bool(isChosen);
+      }
       case RequestTrailer.LongLifetime _ -> out.variant(LONG_LIFETIME);
       case RequestTrailer.Repair(var header) -> {
         out.variant(REPAIR);
@@ -113,7 +129,7 @@ final class RequestCodec {
 
   /** Returns {@code plain} with what the body of its trailer says. */
   static StorageRequest readTrailer(PostcardReader in, StorageRequest plain) {
-    int kind = in.variant(ExtensionCodec.LIST_KEYS + 1);
+    int kind = in.variant(ExtensionCodec.UPDATE_KEY + 1);
     if (kind <= LONG_LIFETIME) {
       return new StorageRequest(
           plain.operation(), plain.keyspaceVersion(), Optional.of(readTrailer(in, kind)));
@@ -122,7 +138,7 @@ final class RequestCodec {
         ? new StorageRequest(
             ExtensionCodec.readOperation(in, kind, key),
             plain.keyspaceVersion(),
-            in.option(rest -> readTrailer(rest, rest.variant(LONG_LIFETIME + 1))))
+            in.option(rest -> readTrailer(rest, rest.variant(KEY_BALLOT + 1))))
         : plain;
   }
 
@@ -130,6 +146,13 @@ final class RequestCodec {
     return switch (kind) {
       case READ ->
           new RequestTrailer.Read(DETAILS.get(in.variant(DETAILS.size())), in.u64(), readScope(in));
+      case KEY_BALLOT ->
+          new RequestTrailer.KeyBallot(
+              RecordCodec.readVersion(in),
+              DETAILS.get(in.variant(DETAILS.size())),
+              in.u64(),
+              in.option(PostcardReader::bytes),
+              in.bool());
       case LONG_LIFETIME -> new RequestTrailer.LongLifetime();
       case REPAIR -> new RequestTrailer.Repair(RecordCodec.readHeader(in));
       default ->

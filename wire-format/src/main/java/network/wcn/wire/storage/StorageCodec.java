@@ -14,6 +14,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.postcard.PostcardReader;
@@ -136,6 +137,9 @@ public final class StorageCodec {
           Trailer.MAIN.write(
               out, metadata, (to, beyond) -> ReplicaMetadataCodec.write(to, beyond, answer));
           ExpirationDetails.write(out, answer);
+          if (metadata.orElse(null) instanceof ReplicaMetadata.UnderMapHeader(_, var header)) {
+            Trailer.MAP_HEADER.write(out, Optional.of(header), KeyCodec::writeStored);
+          }
         }
       }
     });
@@ -149,8 +153,22 @@ public final class StorageCodec {
     }
     Answer answer = readDetailed(method, in);
     return Trailer.MAIN
-        .read(in, body -> readTrailer(body, answer))
+        .read(in, body -> withMapHeader(readTrailer(body, answer), in))
         .orElseGet(() -> StorageResponse.of(answer));
+  }
+
+  /** The header has its own trailer, so that clients of 0.6.0 still understand the metadata. */
+  private static StorageResponse withMapHeader(StorageResponse response, PostcardReader trailers) {
+    return response instanceof StorageResponse.Succeeded(var answer, var metadata)
+            && metadata.isPresent()
+        ? Trailer.MAP_HEADER
+            .read(trailers, KeyCodec::readStored)
+            .<ReplicaMetadata>map(
+                header -> new ReplicaMetadata.UnderMapHeader(metadata.get(), header))
+            .<StorageResponse>map(
+                whole -> new StorageResponse.Succeeded(answer, Optional.of(whole)))
+            .orElse(response)
+        : response;
   }
 
   /** Reads the payload of the response to {@code batch}; a success is an {@link Answer.Batch}. */
@@ -177,8 +195,8 @@ public final class StorageCodec {
   }
 
   private static StorageResponse readTrailer(PostcardReader in, Answer plain) {
-    int kind = in.variant(ExtensionCodec.KEYS + 1);
-    if (kind < ExtensionCodec.DECIDED) {
+    int kind = in.variant(ReplicaMetadataCodec.BESIDE_KEY_LOG + 1);
+    if (kind < ExtensionCodec.DECIDED || kind > ExtensionCodec.SNAPSHOT) {
       return new StorageResponse.Succeeded(
           plain, Optional.of(ReplicaMetadataCodec.read(in, kind, plain)));
     }
@@ -196,6 +214,7 @@ public final class StorageCodec {
       }
       case Answer.Decided decided -> writeInTrailer(out, decided, ExtensionCodec::writeDecided);
       case Answer.Keys keys -> writeInTrailer(out, keys, ExtensionCodec::writeKeys);
+      case Answer.Snapshot snapshot -> writeInTrailer(out, snapshot, ExtensionCodec::writeSnapshot);
       case Answer.Found(var record) -> out.option(record, RecordCodec::writeRecord);
       case Answer.Expires(var expiration) ->
           out.option(expiration, (to, when) -> to.u64(when.unixSeconds()));

@@ -35,6 +35,27 @@ public final class TimeCodec {
         : time.concat(PostcardWriter.encode(out -> out.u64(maxTtl.toSeconds())));
   }
 
+  /** Returns the response in a network that may have finalized the release with atomic keys. */
+  public static Bytes encode(OptionalLong unixMicros, Duration maxTtl, boolean hasAtomicKeys) {
+    return hasAtomicKeys
+        ? PostcardWriter.encode(out -> {
+          out.optionalU64(unixMicros);
+          out.u64(maxTtl.toSeconds());
+          out.bool(true);
+        })
+        : encode(unixMicros, maxTtl);
+  }
+
+  /** Returns whether a response says that the network has atomic keys. */
+  public static boolean decodeHasAtomicKeys(Bytes response) {
+    PostcardReader in = new PostcardReader(response);
+    OptionalLong _ = in.optionalU64();
+    if (in.remaining() > 0) {
+      long _ = in.u64();
+    }
+    return in.remaining() > 0 && in.u8() == 1;
+  }
+
   /** Returns the longest lifetime that a response tells. */
   public static Duration decodeMaxTtl(Bytes response) {
     PostcardReader in = new PostcardReader(response);

@@ -22,7 +22,8 @@ enum Trailer {
   MAIN(1),
   EXPIRATION_DETAILS(2),
   UPDATE_HINTS(3),
-  BATCH(4);
+  BATCH(4),
+  MAP_HEADER(5);
 
   private static final Bytes MARKER = Bytes.of(new byte[] {(byte) 0xf7, 'W', 'C', 'N'});
 

@@ -137,6 +137,7 @@ final class RecordedReplicas implements RepairBudget {
         store.merge(key, record);
         yield StorageResponse.of(Answer.Done.INSTANCE);
       }
+      case ReplicaStep.Read read -> read.answer(store, () -> false, NOW * 1_000);
       default -> throw new AssertionError(request);
     };
   }

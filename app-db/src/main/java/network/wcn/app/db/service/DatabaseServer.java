@@ -162,6 +162,11 @@ public final class DatabaseServer {
         new GroupCommitter(
             store, accounting::apply, watch.diskLevelOf(store), bounds(), gcTime, ticker, metrics);
     lifecycle.onClose("committer", committer);
+    lifecycle
+        .closing(
+            "map sweeper",
+            new MapSweeper(store, merges -> committer.submitAll(merges).join(), ticker, metrics))
+        .start();
     areResponsive.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
     exportGauges(store);

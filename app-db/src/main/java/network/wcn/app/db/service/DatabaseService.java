@@ -14,6 +14,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.ReplicaHandler;
@@ -96,7 +97,7 @@ final class DatabaseService implements RpcService {
   static List<CallMetrics> metricsIn(Metrics registry) {
     return Stream.concat(
             Api.DATABASE.methods().stream().map(DatabaseService::snakeCase),
-            Stream.of("compare_and_set", "list_keys"))
+            Stream.of("compare_and_set", "list_keys", "read_key", "update_key"))
         .map(name -> new CallMetrics(registry, "storage_operation", "op_name", name))
         .toList();
   }
@@ -144,7 +145,7 @@ final class DatabaseService implements RpcService {
   private void serveFromStore(ReplicaStep.Serve step, StorageCall call) {
     switch (step) {
       case ReplicaStep.Respond(var response) -> call.answer(response);
-      case ReplicaStep.ReadStore read -> serveRead(read, call);
+      case ReplicaStep.Read read -> serveRead(read, call);
       case ReplicaStep.ScanKeys scan -> lister.serve(scan, call);
       case ReplicaStep.Commit(var request, var key, var record) ->
           committer.submit(
@@ -174,23 +175,30 @@ final class DatabaseService implements RpcService {
     if (!request.isExtension()) {
       return metrics.get(method.id());
     }
-    return request.operation() instanceof Operation.ListKeys
-        ? metrics.getLast()
-        : metrics.get(Api.DATABASE.methods().size());
+    int extension =
+        switch (request.operation()) {
+          case Operation.ListKeys _ -> 1;
+          case Operation.ReadKey _
+              when request.trailer().orElse(null) instanceof RequestTrailer.Read ->
+              2;
+          case Operation.OfKey _ -> 3;
+          case Operation _ -> 0;
+        };
+    return metrics.get(Api.DATABASE.methods().size() + extension);
   }
 
-  private void serveRead(ReplicaStep.ReadStore read, StorageCall call) {
+  private void serveRead(ReplicaStep.Read read, StorageCall call) {
     if (!answerFromMemory(read, call)
-        && !readers.submit(() -> read(read, call), OperationCost.of(read.request().operation()))) {
+        && !readers.submit(() -> read(read, call), OperationCost.of(read.operation()))) {
       call.refuse(Refusal.network("too many reads are queued"));
     }
   }
 
   /** Answers without a thread of its own, if that needs no disk: to wake one takes longer. */
-  private boolean answerFromMemory(ReplicaStep.ReadStore read, StorageCall call) {
+  private boolean answerFromMemory(ReplicaStep.Read read, StorageCall call) {
     Optional<RecordReader> cached = store.cached();
     if (cached.isEmpty()
-        || read.request().operation() instanceof Operation.MapRead
+        || OperationCost.of(read.operation()) != OperationCost.CHEAP
         || call.isOverdue()) {
       return false;
     }
@@ -202,7 +210,7 @@ final class DatabaseService implements RpcService {
     }
   }
 
-  private Runnable read(ReplicaStep.ReadStore read, StorageCall call) {
+  private Runnable read(ReplicaStep.Read read, StorageCall call) {
     if (call.isOverdue()) {
       return call::drop;
     }

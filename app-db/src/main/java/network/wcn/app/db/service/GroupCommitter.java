@@ -375,7 +375,7 @@ final class GroupCommitter implements AutoCloseable {
         key ->
             Objects.requireNonNullElseGet(
                 decided.get(key), () -> read.computeIfAbsent(key, store::read));
-    GuardedWrite.Result wanted = guarded.write.decide(stored);
+    GuardedWrite.Result wanted = guarded.write.decide(stored, decided.keySet());
     wanted.incoming().values().forEach(this::confirmClock);
     GuardedWrite.Result result =
         level == DiskBudget.Level.ALL_WRITES

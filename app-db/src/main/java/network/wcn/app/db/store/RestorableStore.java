@@ -3,6 +3,7 @@ package network.wcn.app.db.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,6 +12,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -18,6 +20,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
@@ -276,10 +279,20 @@ public final class RestorableStore implements CopyableStore {
         "a write",
         () -> {
           listener.writing(merges);
-          List<MergeResult> results = current.apply(merges);
+          List<MergeResult> results = current.apply(withSweeps(merges));
           commits.note(current.commitPosition());
-          return results;
+          return results.subList(0, merges.size());
         });
+  }
+
+  /** Adds the entries that list maps for a {@link MapSweep}, however their headers have come. */
+  private static List<Merge> withSweeps(List<Merge> merges) {
+    List<Merge> entries = new ArrayList<>(0);
+    for (Merge merge : merges) {
+      MapSweep.neededFor(merge.key(), merge.incoming())
+          .ifPresent(sweep -> entries.add(new Merge(sweep.entryKey(), sweep.entry())));
+    }
+    return entries.isEmpty() ? merges : Stream.concat(merges.stream(), entries.stream()).toList();
   }
 
   @Override

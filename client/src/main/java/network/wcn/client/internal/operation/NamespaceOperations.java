@@ -20,9 +20,15 @@ import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.ValueCodec;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -45,6 +51,7 @@ public final class NamespaceOperations {
   private final Namespace namespace;
 
   private final Optional<RecordCipher> cipher;
+  private final SharedReads sharedReads = new SharedReads(this::snapshotOf);
   private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
 
   /**
@@ -150,6 +157,59 @@ public final class NamespaceOperations {
         .updates()
         .map(queues -> queues.submit(this, key, step))
         .orElseGet(() -> CompletableFuture.failedFuture(OperationSender.notVerifiable()));
+  }
+
+  /** Runs {@code function} on a draft of a key, and stores its changes atomically. */
+  public CompletableFuture<DraftRun.Outcome> updateKey(
+      Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
+    return updates().submit(new MapKey(namespace, key), new KeyRounds.Step(this, wanted, function));
+  }
+
+  /** Runs {@code function} on a snapshot of a key; blocks. */
+  public DraftRun readKey(Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
+    return new KeyLoader(this, new MapKey(namespace, key), updates().recentKeys())
+        .load(sharedReads, wanted, List.of(function))
+        .run();
+  }
+
+  CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {
+    KeySelection selection = wanted.selectionOf(key);
+    return sender
+        .run(() -> new Operation.ReadKey(selection))
+        .thenApply(answer ->
+            new LoadedKey(
+                selection,
+                ((Answer.Snapshot) answer).snapshot(),
+                Optional.empty(),
+                /* isGuess= */ false));
+  }
+
+  public boolean hasAtomicKeys() {
+    return runner.updates().isPresent() && clock.hasAtomicKeys();
+  }
+
+  private UpdateQueues updates() {
+    return runner.updates().orElseThrow(OperationSender::notVerifiable);
+  }
+
+  boolean encryptsLike(NamespaceOperations other) {
+    return cipher.equals(other.cipher);
+  }
+
+  ValueCodec codec() {
+    return cipher.<ValueCodec>map(Sealing::new).orElse(ValueCodec.PLAIN);
+  }
+
+  private record Sealing(RecordCipher cipher) implements ValueCodec {
+    @Override
+    public Bytes seal(RecordKey key, Bytes value) {
+      return cipher.seal(key, value);
+    }
+
+    @Override
+    public Bytes open(RecordKey key, Bytes stored) {
+      return cipher.open(key, stored);
+    }
   }
 
   public CompletableFuture<KeyPage> listKeys(Bytes prefix, int count, int cursor) {

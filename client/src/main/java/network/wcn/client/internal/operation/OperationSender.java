@@ -2,8 +2,8 @@ package network.wcn.client.internal.operation;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
@@ -15,7 +15,6 @@ import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
@@ -134,16 +133,14 @@ public final class OperationSender {
   }
 
   private CompletableFuture<Answer> submit(Operation operation) {
-    Map<Long, RecordKey> open =
-        runner.updates().map(queues -> queues.unknown().before(operation)).orElse(Map.of());
+    Set<UnknownOutcomes.Request> open =
+        runner.updates().map(queues -> queues.unknown().before(operation)).orElse(Set.of());
     return open.isEmpty()
         ? runner.begin().apply(operation)
         : Batch.run(
-                List.copyOf(open.entrySet()),
+                List.copyOf(open),
                 runner.maxInFlight(),
-                each ->
-                    settle(each.getValue(), each.getKey())
-                        .exceptionallyCompose(OperationSender::unlessDiskIsFull))
+                each -> settle(each).exceptionallyCompose(OperationSender::unlessDiskIsFull))
             .thenCompose(_ -> runner.begin().apply(operation));
   }
 
@@ -165,16 +162,15 @@ public final class OperationSender {
    * not applied later.
    */
   public CompletableFuture<Boolean> settle(RecordKey key, long id) {
+    return settle(new UnknownOutcomes.OfRecord(key, id));
+  }
+
+  private CompletableFuture<Boolean> settle(UnknownOutcomes.Request request) {
     UnknownOutcomes unknown =
         runner.updates().orElseThrow(OperationSender::notVerifiable).unknown();
-    var request =
-        new Operation.Conditional(
-            new Operation.Del(key, new RecordVersion(clock.unixMillis() * 1_000)),
-            Condition.NEVER,
-            id);
     return runner
         .begin()
-        .apply(request)
+        .apply(request.settlingAt(new RecordVersion(clock.unixMillis() * 1_000)))
         .handle((_, failure) -> {
           Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
           // If the network takes no such requests, trying again would block the record for good.
@@ -201,13 +197,23 @@ public final class OperationSender {
 
   /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
   public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
+    Optional<RecordVersion> written =
+        decide(request, new UnknownOutcomes.OfRecord(request.recordKey(), request.id()));
+    written.ifPresent(version -> clock.expirations().onWrite(request.write(), version));
+    return written;
+  }
+
+  /** Runs an atomic update of a key, and returns whether it was applied; blocks. */
+  boolean decide(Operation.UpdateKey request) {
+    return decide(request, new UnknownOutcomes.OfKey(request.selection().key(), request.id()))
+        .isPresent();
+  }
+
+  private Optional<RecordVersion> decide(Operation request, UnknownOutcomes.Request ifUnknown) {
     try {
       Answer.Decided decided = (Answer.Decided) Futures.await(run(() -> request));
       return switch (decided.outcome()) {
-        case APPLIED -> {
-          clock.expirations().onWrite(request.write(), decided.version());
-          yield Optional.of(decided.version());
-        }
+        case APPLIED -> Optional.of(decided.version());
         case CONFLICT -> Optional.empty();
         case UNKNOWN ->
             throw Failures.unknownOutcome(
@@ -215,7 +221,7 @@ public final class OperationSender {
       };
     } catch (OperationException e) {
       if (e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
-        runner.updates().ifPresent(queues -> queues.unknown().add(request));
+        runner.updates().ifPresent(queues -> queues.unknown().add(ifUnknown));
       }
       throw e;
     }
@@ -224,6 +230,11 @@ public final class OperationSender {
   /** Remembers a plain write of a record handle or a pipeline. */
   public void onWritten(Operation.Write write) {
     clock.expirations().onWrite(write, write.version());
-    runner.updates().ifPresent(queues -> queues.recent().onPlainWrite(write));
+    runner
+        .updates()
+        .ifPresent(queues -> {
+          queues.recent().onPlainWrite(write);
+          queues.recentKeys().onPlainWrite(write);
+        });
   }
 }

@@ -1,73 +1,95 @@
 package network.wcn.client.internal.operation;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.SequencedMap;
+import java.util.Set;
+import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 
 /**
- * A client's compare-and-set requests that ended with an unknown outcome. A plain read would miss
- * one that replicas have accepted but not committed. So before the client uses such a record again,
- * it sends the same ID with a condition that never holds. That either completes the write or
- * prevents it for good. Thread-safe.
+ * A client's conditional writes that ended with an unknown outcome. A plain read would miss one
+ * that replicas have accepted but not committed. So before the client uses such a key again, it
+ * sends the same ID with a condition that never holds. That either completes the write or prevents
+ * it for good. Thread-safe.
  */
 final class UnknownOutcomes {
   /** The oldest is forgotten first. */
   private static final int MAX_REQUESTS = 16_384;
 
+  /** What is needed to settle a request. */
+  sealed interface Request {
+    MapKey key();
+
+    /** Returns the request that settles this one. */
+    Operation settlingAt(RecordVersion now);
+  }
+
+  record OfRecord(RecordKey record, long id) implements Request {
+    @Override
+    public MapKey key() {
+      return new MapKey(record.namespace(), record.key());
+    }
+
+    @Override
+    public Operation settlingAt(RecordVersion now) {
+      return new Operation.Conditional(new Operation.Del(record, now), Condition.NEVER, id);
+    }
+  }
+
+  record OfKey(MapKey key, UpdateId id) implements Request {
+    @Override
+    public Operation settlingAt(RecordVersion now) {
+      return Operation.UpdateKey.settling(key, new UpdateId(id.client(), id.sequence(), now));
+    }
+  }
+
   @GuardedBy("this")
-  private final SequencedMap<MapKey, Map<Long, RecordKey>> byKey = new LinkedHashMap<>();
+  private final SequencedMap<MapKey, Set<Request>> byKey = new LinkedHashMap<>();
 
   @GuardedBy("this")
   private int count;
 
   private volatile boolean isEmpty = true;
 
-  synchronized void add(Operation.CompareAndSet request) {
-    if (byKey
-                .computeIfAbsent(keyOf(request), _ -> new HashMap<>())
-                .put(request.id(), request.recordKey())
-            == null
+  synchronized void add(Request request) {
+    if (byKey.computeIfAbsent(request.key(), _ -> new HashSet<>()).add(request)
         && ++count > MAX_REQUESTS) {
       count -= byKey.pollFirstEntry().getValue().size();
     }
     isEmpty = count == 0;
   }
 
-  synchronized void remove(Operation.CompareAndSet request) {
-    Map<Long, RecordKey> ofKey = byKey.get(keyOf(request));
-    if (ofKey != null && ofKey.remove(request.id()) != null) {
+  synchronized void remove(Request request) {
+    Set<Request> ofKey = byKey.get(request.key());
+    if (ofKey != null && ofKey.remove(request)) {
       isEmpty = --count == 0;
-      byKey.remove(keyOf(request), Map.of());
+      byKey.remove(request.key(), Set.of());
     }
-  }
-
-  private static MapKey keyOf(Operation operation) {
-    return new MapKey(operation.namespace(), operation.key());
   }
 
   /**
-   * Returns the requests to settle before {@code operation} runs, by ID. A plain write wins in any
-   * case.
+   * Returns the requests to settle before {@code operation} runs. A plain write wins in any case.
    */
-  Map<Long, RecordKey> before(Operation operation) {
+  Set<Request> before(Operation operation) {
     if (isEmpty || operation instanceof Operation.Write) {
-      return Map.of();
+      return Set.of();
     }
-    Map<Long, RecordKey> open = new HashMap<>();
+    Set<Request> open = new HashSet<>();
     if (operation instanceof Operation.Batch batch) {
-      batch.parts().forEach(part -> open.putAll(before(part)));
+      batch.parts().forEach(part -> open.addAll(before(part)));
       return open;
     }
     synchronized (this) {
-      open.putAll(byKey.getOrDefault(keyOf(operation), Map.of()));
+      open.addAll(byKey.getOrDefault(new MapKey(operation.namespace(), operation.key()), Set.of()));
     }
     if (operation instanceof Operation.CompareAndSet repeated) {
-      open.remove(repeated.id());
+      open.remove(new OfRecord(repeated.recordKey(), repeated.id()));
     }
     return open;
   }

@@ -1,32 +1,23 @@
 package network.wcn.client.internal.operation;
 
+import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import network.wcn.client.OperationException.Kind;
+import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.client.Updated;
-import network.wcn.client.internal.Failures;
-import network.wcn.client.internal.Futures;
+import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
 /**
- * Runs a client's updates, for each record in the order of their arrival. A round reads or guesses
- * the record, applies all updates that wait, and stores the result by one conditional write. So a
- * client's own callers never compete. Each record that has updates has a virtual thread. Safe for
- * use by many threads.
+ * What a client keeps for its conditional writes: the queues of records and of whole keys, what it
+ * guesses of them, and the writes whose outcome is unknown. Safe for use by many threads.
  */
 public final class UpdateQueues {
 
@@ -46,18 +37,20 @@ public final class UpdateQueues {
     Optional<LiveRecord> apply(Optional<LiveRecord> stored, boolean isMap);
   }
 
-  private record Waiting(Step step, Deadline deadline, CompletableFuture<Updated> outcome) {}
-
-  private final Map<RecordKey, Deque<Waiting>> arrived = new ConcurrentHashMap<>();
+  private final SerialQueues<RecordKey, Step, Updated> records;
+  private final SerialQueues<MapKey, KeyRounds.Step, DraftRun.Outcome> keys;
   private final RecentUpdates recent = new RecentUpdates();
+  private final RecentKeys recentKeys;
   private final UnknownOutcomes unknown = new UnknownOutcomes();
-  private final Semaphore room;
-  private final Duration timeout;
+  private final long clientId = new SecureRandom().nextLong();
+  private final AtomicLong sequence = new AtomicLong();
   private final Ticker ticker;
 
   public UpdateQueues(int maxWaiting, Duration timeout, Ticker ticker) {
-    this.room = new Semaphore(maxWaiting);
-    this.timeout = timeout;
+    Semaphore room = new Semaphore(maxWaiting);
+    this.records = new SerialQueues<>(room, timeout, ticker);
+    this.keys = new SerialQueues<>(room, timeout, ticker);
+    this.recentKeys = new RecentKeys(ticker);
     this.ticker = ticker;
   }
 
@@ -69,97 +62,20 @@ public final class UpdateQueues {
     return unknown;
   }
 
+  RecentKeys recentKeys() {
+    return recentKeys;
+  }
+
   CompletableFuture<Updated> submit(NamespaceOperations operations, RecordKey key, Step step) {
-    if (!room.tryAcquire()) {
-      return CompletableFuture.failedFuture(
-          Failures.of(Kind.OVERLOADED, "too many updates are queued; retry later"));
-    }
-    Waiting update = new Waiting(step, Deadline.after(ticker, timeout), new CompletableFuture<>());
-    AtomicBoolean isFirst = new AtomicBoolean();
-    arrived.compute(
-        key,
-        (_, queue) -> {
-          isFirst.set(queue == null);
-          Deque<Waiting> next = queue == null ? new ArrayDeque<>() : queue;
-          next.add(update);
-          return next;
-        });
-    if (isFirst.get()) {
-      Futures.CALLBACKS.execute(new Worker(operations, key));
-    } else {
-      var _ =
-          update
-              .outcome
-              .copy()
-              .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-              .whenComplete((_, _) -> giveUpUnlessTaken(key, update));
-    }
-    return update.outcome.whenComplete((_, _) -> room.release());
+    return records.submit(key, step, () -> new UpdateRounds(operations, key, recent, ticker)::run);
   }
 
-  /** The worker may never come for it: an earlier update's function may be waiting for this one. */
-  private void giveUpUnlessTaken(RecordKey key, Waiting update) {
-    if (update.outcome.isDone()) {
-      return;
-    }
-    AtomicBoolean isRemoved = new AtomicBoolean();
-    arrived.computeIfPresent(
-        key,
-        (_, queue) -> {
-          isRemoved.set(queue.remove(update));
-          return queue;
-        });
-    if (isRemoved.get()) {
-      update.outcome.completeExceptionally(
-          Failures.of(
-              Kind.TIMEOUT,
-              "an earlier update of the record, or its function, is still running; this update was not applied"));
-    }
+  CompletableFuture<DraftRun.Outcome> submit(MapKey key, KeyRounds.Step step) {
+    return keys.submit(key, step, () -> new KeyRounds(key, this, ticker)::run);
   }
 
-  private final class Worker implements Runnable {
-    private final UpdateRounds rounds;
-    private final RecordKey key;
-    private final List<Waiting> waiting = new ArrayList<>();
-
-    Worker(NamespaceOperations operations, RecordKey key) {
-      this.rounds = new UpdateRounds(operations, key, recent, ticker);
-      this.key = key;
-    }
-
-    @Override
-    public void run() {
-      while (takeArrived()) {
-        try {
-          List<CompletableFuture<Updated>> results =
-              rounds.run(waiting.stream().map(Waiting::step).toList());
-          for (int i = 0; i < results.size(); i++) {
-            var _ = waiting.get(i).outcome.completeAsync(results.get(i)::join, Runnable::run);
-          }
-        } catch (RuntimeException failure) {
-          waiting.forEach(update -> update.outcome.completeExceptionally(failure));
-        }
-        waiting.stream()
-            .filter(update -> update.deadline.hasPassed(ticker))
-            .forEach(update ->
-                update.outcome.completeExceptionally(
-                    Failures.of(
-                        Kind.TIMEOUT,
-                        "concurrent writers kept changing the record; this update was not applied")));
-        waiting.removeIf(update -> update.outcome.isDone());
-      }
-    }
-
-    /** Returns whether there is work; otherwise the next update starts another thread. */
-    private boolean takeArrived() {
-      arrived.computeIfPresent(
-          key,
-          (_, queue) -> {
-            waiting.addAll(queue);
-            queue.clear();
-            return waiting.isEmpty() ? null : queue;
-          });
-      return !waiting.isEmpty();
-    }
+  /** Returns the ID for the next attempt to update a key. */
+  UpdateId nextUpdateId(RecordVersion time) {
+    return new UpdateId(clientId, sequence.incrementAndGet(), time);
   }
 }

@@ -285,12 +285,13 @@ public final class Dispatcher implements AutoCloseable {
   }
 
   private OperationException explain(PendingOperation pending, AttemptFailure last, int attempts) {
-    if (pending.operation() instanceof Operation.CompareAndSet
-        && pending.call().hasUnknownOutcome()) {
+    if (pending.operation().isConditional() && pending.call().hasUnknownOutcome()) {
       return Failures.unknownOutcome(last, attempts);
     }
-    if (last.equals(new AttemptFailure.Refused(PendingOperation.NOT_KNOWN))) {
-      return Failures.of(Kind.INVALID, PendingOperation.NOT_KNOWN.message().orElseThrow());
+    if (last instanceof AttemptFailure.Refused(Refusal refusal)
+        && (refusal.equals(PendingOperation.NOT_KNOWN)
+            || refusal.kind() == Refusal.Kind.NO_ATOMIC_KEYS)) {
+      return Failures.of(Kind.INVALID, refusal.message().orElseThrow());
     }
     return last instanceof AttemptFailure.NobodyReachable
         ? Failures.noNode(last.toString(), attempts, nodeFailures())

@@ -57,7 +57,10 @@ record PendingOperation(
     StorageResponse decoded = StorageCodec.decodeResponse(method, response);
     return operation instanceof Operation.Extension
             && decoded instanceof StorageResponse.Succeeded(Answer.Expires _, _)
-        ? StorageResponse.of(NOT_KNOWN)
+        ? StorageResponse.of(
+            operation instanceof Operation.OfKey
+                ? Refusal.Kind.NO_ATOMIC_KEYS.refusal()
+                : NOT_KNOWN)
         : decoded;
   }
 

@@ -6,6 +6,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +18,7 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.client.CorrectedClock;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.port.rpc.CallOutcome;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -42,6 +44,13 @@ public final class ClockSync implements NetworkTime {
   /** Before a clock is corrected, if the client knows so many: one node may be the wrong one. */
   private static final int MIN_OPERATORS = 3;
 
+  /** These say nothing about what a node can do. */
+  private static final Set<LinkException.Kind> UNANSWERED =
+      Set.of(
+          LinkException.Kind.TIMEOUT,
+          LinkException.Kind.CONNECTION,
+          LinkException.Kind.NOT_CONNECTED);
+
   private final LinkPool<ClientNode> links;
   private final WallClock wall;
   private final Ticker ticker;
@@ -57,6 +66,10 @@ public final class ClockSync implements NetworkTime {
   private volatile boolean needsSync;
   private volatile boolean hasHeard;
   private volatile Duration maxTtl = TimeToLive.MAX;
+  private volatile boolean hasAtomicKeys;
+
+  /** Whether no node has told its time yet, or shown that it cannot. */
+  private volatile boolean awaitsFirstResponse = true;
 
   public ClockSync(LinkPool<ClientNode> links, WallClock wall, Ticker ticker) {
     this.links = links;
@@ -90,18 +103,35 @@ public final class ClockSync implements NetworkTime {
           synchronize(Deadline.after(ticker, TIMEOUT));
         }
       }
-    } else if (nextRefresh.hasPassed(ticker)) {
-      var _ = askAll();
+    } else {
+      refreshIfDue();
     }
     return unixMicros();
   }
 
   @Override
   public Duration maxTtl() {
+    refreshIfDue();
+    return maxTtl;
+  }
+
+  @Override
+  public boolean hasAtomicKeys() {
+    if (awaitsFirstResponse) {
+      synchronized (waiting) {
+        if (awaitsFirstResponse) {
+          synchronize(Deadline.after(ticker, TIMEOUT));
+        }
+      }
+    }
+    refreshIfDue();
+    return hasAtomicKeys;
+  }
+
+  private void refreshIfDue() {
     if (nextRefresh.hasPassed(ticker)) {
       var _ = askAll();
     }
-    return maxTtl;
   }
 
   @Override
@@ -211,9 +241,20 @@ public final class ClockSync implements NetworkTime {
       // The node has just left, or the program's own transport does not know this call.
       answer.completeExceptionally(e);
     }
-    return answer.thenAccept(response -> {
-      maxTtl = TimeCodec.decodeMaxTtl(response);
-      TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
+    CompletableFuture<?> noted =
+        answer.thenAccept(response -> {
+          maxTtl = TimeCodec.decodeMaxTtl(response);
+          if (TimeCodec.decodeHasAtomicKeys(response)) {
+            hasAtomicKeys = true; // A finalization is never undone, though other nodes may lag.
+          }
+          TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
+        });
+    return noted.whenComplete((_, failure) -> {
+      if (failure == null
+          || !(failure.getCause() instanceof LinkException fault)
+          || !UNANSWERED.contains(fault.kind())) {
+        awaitsFirstResponse = false;
+      }
     });
   }
 

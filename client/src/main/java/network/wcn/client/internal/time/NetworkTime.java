@@ -28,4 +28,12 @@ public interface NetworkTime {
   default Duration maxTtl() {
     return TimeToLive.MAX;
   }
+
+  /**
+   * Returns whether nodes have said with their time that the network has atomic keys. Blocks only
+   * as long as no node has responded at all.
+   */
+  default boolean hasAtomicKeys() {
+    return false;
+  }
 }

@@ -72,6 +72,10 @@ public final class WriteClock {
     return time.maxTtl();
   }
 
+  public boolean hasAtomicKeys() {
+    return time.hasAtomicKeys();
+  }
+
   /** Notes the versions in an answer. */
   public synchronized void observe(Operation asked, Answer answer) {
     versions.observe(asked, answer, time.unixMicros());
@@ -81,8 +85,7 @@ public final class WriteClock {
   public void refused(Operation asked, Refusal refusal) {
     if (asked instanceof Operation.Batch batch) {
       refused(batch.parts().getFirst(), refusal);
-    } else if ((asked instanceof Operation.Write || asked instanceof Operation.CompareAndSet)
-        && refusal.isInvalid()) {
+    } else if ((asked instanceof Operation.Write || asked.isConditional()) && refusal.isInvalid()) {
       time.askAgain();
     }
   }

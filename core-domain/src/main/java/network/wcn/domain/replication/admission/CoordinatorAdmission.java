@@ -44,7 +44,12 @@ public final class CoordinatorAdmission {
           refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.CompareAndSet conditional ->
           refusalOfSlowClock(conditional.write(), nowUnixSeconds);
-      case Operation.Read _, Operation.Del _, Operation.ListKeys _, Operation.Batch _ ->
+      // An atomic update computes its expirations from the replicas' time.
+      case Operation.Read _,
+          Operation.Del _,
+          Operation.ListKeys _,
+          Operation.Batch _,
+          Operation.OfKey _ ->
           Optional.empty();
     };
   }

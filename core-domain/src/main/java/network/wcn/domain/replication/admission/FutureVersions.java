@@ -3,7 +3,9 @@ package network.wcn.domain.replication.admission;
 import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
@@ -51,12 +53,16 @@ public final class FutureVersions {
     if (!(request instanceof ReplicaRequest.Write(var write, _)) || write.version().isNone()) {
       return false;
     }
+    RecordReader shown =
+        write.recordKey() instanceof RecordKey.Field field
+            ? MapHeaderReader.of(records, field.map())
+            : records;
     RecordVersion stored =
-        records.readHeader(write.recordKey()).map(RecordHeader::version).orElse(RecordVersion.NONE);
+        shown.readHeader(write.recordKey()).map(RecordHeader::version).orElse(RecordVersion.NONE);
     boolean wasSetBack = latestUnixSeconds > nowUnixSeconds + SKEW_SECONDS;
     boolean isFuture =
         wasSetBack ? isAhead(stored, nowUnixSeconds) : isFarAhead(stored, nowUnixSeconds);
-    return isFuture && (stored.isAfter(write.version()) || hasLostTie(write, records));
+    return isFuture && (stored.isAfter(write.version()) || hasLostTie(write, shown));
   }
 
   /** Two clients that have read the same future version choose the same next one. */

@@ -3,6 +3,7 @@ package network.wcn.domain.replication.admission;
 import java.time.Duration;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
@@ -34,7 +35,7 @@ public record RequestLimits(
   public static final int MAX_RECORD_BYTES = (8 << 20) - 1_024;
 
   /** The same for a conditional write, whose value is stored with a log. */
-  private static final int MAX_CONDITIONAL_BYTES = MAX_RECORD_BYTES - 8_192;
+  public static final int MAX_CONDITIONAL_BYTES = MAX_RECORD_BYTES - 8_192;
 
   /** How old a conditional write may be: a retry has to find the outcome of the first attempt. */
   public static final long MAX_CONDITIONAL_AGE_SECONDS = 600;
@@ -111,14 +112,15 @@ public record RequestLimits(
       return tooLarge;
     }
     return switch (operation) {
-      case Operation.Read _, Operation.ListKeys _ -> Optional.empty();
+      case Operation.Read _, Operation.ListKeys _, Operation.ReadKey _ -> Optional.empty();
       case Operation.CompareAndSet conditional ->
-          new RequestLimits(
-                  maxTtlSeconds,
-                  maxVersionAheadSeconds,
-                  MAX_CONDITIONAL_AGE_SECONDS,
-                  ttlLeewaySeconds)
-              .check(conditional.write(), nowUnixSeconds);
+          ofConditional().check(conditional.write(), nowUnixSeconds);
+      case Operation.UpdateKey update ->
+          ofConditional()
+              .check(
+                  update.id().time(),
+                  update.change().latestExpiration().orElse(new Expiration(0)),
+                  nowUnixSeconds);
       case Operation.Batch batch ->
           batch.parts().stream().flatMap(part -> check(part, nowUnixSeconds).stream()).findFirst();
       case Operation.Set set -> check(set.version(), set.expiration(), nowUnixSeconds);
@@ -127,14 +129,18 @@ public record RequestLimits(
     };
   }
 
+  private RequestLimits ofConditional() {
+    return new RequestLimits(
+        maxTtlSeconds, maxVersionAheadSeconds, MAX_CONDITIONAL_AGE_SECONDS, ttlLeewaySeconds);
+  }
+
   /**
    * Returns why {@code operation} is too large for any node, if it is. Clients ask before they send
    * it, since the transport could not carry it to a node that says so.
    */
   public static Optional<Refusal> checkSize(Operation operation) {
     long size = sizeBytes(operation);
-    int max =
-        operation instanceof Operation.CompareAndSet ? MAX_CONDITIONAL_BYTES : MAX_RECORD_BYTES;
+    int max = operation.isConditional() ? MAX_CONDITIONAL_BYTES : MAX_RECORD_BYTES;
     return size <= max
         ? Optional.empty()
         : Optional.of(
@@ -150,6 +156,9 @@ public record RequestLimits(
       case Operation.CompareAndSet conditional -> sizeBytes(conditional.write());
       case Operation.Batch batch ->
           batch.parts().stream().mapToLong(RequestLimits::sizeBytes).sum();
+      case Operation.ReadKey(KeySelection selection) -> selection.sizeBytes();
+      case Operation.UpdateKey update ->
+          update.selection().sizeBytes() + update.change().sizeBytes();
       case Operation.ListKeys list -> list.prefix().size();
       case Operation.OfRecord other -> other.recordKey().sizeBytes();
       case Operation.HCard count -> count.key().size();

@@ -8,12 +8,15 @@ import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -51,7 +54,8 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
   public static Optional<RecordKey> recordOf(RecordKey key) {
     if (!(key instanceof RecordKey.Field state)
         || !state.namespace().equals(Namespace.OF_BALLOTS)
-        || state.field().size() <= Namespace.SIZE_BYTES) {
+        || state.field().size() <= Namespace.SIZE_BYTES
+        || KeyLog.keyOf(key).isPresent()) {
       return Optional.empty();
     }
     Bytes name = state.field();
@@ -89,14 +93,50 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
           plainVote(RecordVersion.NONE, votes));
     }
     ExactExpiry now = new ExactExpiry(database.records(), clockUnixMillis / 1_000, clockUnixMillis);
-    Observed own = observe(record, stored.apply(record), now);
+    Observed own = observe(record, MapHeaderReader.read(record, stored), now);
     return new Result(
         Map.of(stateKey(record), StoredRecord.bareExpiration(expirationOf(number), number)),
         ReplicaMessages.vote(
-            new Vote(RecordVersion.NONE, votes, state, own.digest()), own.lacksMap()));
+            new Vote(RecordVersion.NONE, votes, state, own.digest()),
+            own.lacksMap(),
+            statusOfKeyLog(record, stored, now.nowUnixSeconds())));
   }
 
-  private static StorageResponse plainVote(RecordVersion outbidBy, boolean isComplete) {
+  /** Returns the status of the {@link KeyLog} whose updates may also write {@code record}. */
+  static LogStatus statusOfKeyLog(
+      RecordKey record, Function<RecordKey, Optional<StoredRecord>> stored, long nowUnixSeconds) {
+    return KeyAcceptor.statusOf(
+        new MapKey(record.namespace(), record.key()),
+        stored,
+        key -> stored.apply(key).map(StoredRecord::header),
+        nowUnixSeconds);
+  }
+
+  /** Returns the status of the log of {@code record} at this replica. */
+  static LogStatus statusOf(
+      RecordKey record, Function<RecordKey, Optional<StoredRecord>> stored, long nowUnixSeconds) {
+    Optional<StoredRecord> state = stored.apply(stateKey(record));
+    boolean isHeld =
+        state.isEmpty()
+            || DecisionLog.of(state, nowUnixSeconds)
+                .filter(log -> log.writeMissingIn(MapHeaderReader.read(record, stored)).isEmpty())
+                .isPresent();
+    return statusOf(
+        state.map(StoredRecord::header),
+        isHeld ? LogStatus.Holds.ALL : LogStatus.Holds.NONE,
+        nowUnixSeconds);
+  }
+
+  /** An expired state counts as none: its writes are too old to be committed any more. */
+  static LogStatus statusOf(
+      Optional<RecordHeader> state, LogStatus.Holds holds, long nowUnixSeconds) {
+    return state
+        .filter(own -> holds == LogStatus.Holds.SOME || !own.expiration().isPast(nowUnixSeconds))
+        .map(own -> new LogStatus(own.payloadVersion(), own.version(), holds))
+        .orElse(LogStatus.NONE);
+  }
+
+  static StorageResponse plainVote(RecordVersion outbidBy, boolean isComplete) {
     return ReplicaMessages.vote(
         new Vote(outbidBy, isComplete, Optional.empty(), Optional.empty()), /* lacksMap= */ false);
   }
@@ -117,19 +157,21 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
 
   private static boolean lacksMap(MapKey map, ExactExpiry now) {
     List<Boolean> areDead = new ArrayList<>();
-    now.visitMap(
-        map,
-        Optional.empty(),
-        (_, header, _, _) -> {
-          // A TTL change may have extended a value that only other replicas hold.
-          boolean isDeleted =
-              header.kind() == PayloadKind.TOMBSTONE
-                  && header.version().equals(header.payloadVersion());
-          areDead.add(
-              areDead.size() < MAX_FIELDS_PASSED
-                  && (isDeleted || header.expiration().isPast(now.nowUnixSeconds())));
-          return areDead.getLast();
-        });
+    new ExactExpiry(
+            MapHeaderReader.of(now.records(), map), now.nowUnixSeconds(), now.clockUnixMillis())
+        .visitMap(
+            map,
+            Optional.empty(),
+            (_, header, _, _) -> {
+              // A TTL change may have extended a value that only other replicas hold.
+              boolean isDeleted =
+                  header.kind() == PayloadKind.TOMBSTONE
+                      && header.version().equals(header.payloadVersion());
+              areDead.add(
+                  areDead.size() < MAX_FIELDS_PASSED
+                      && (isDeleted || header.expiration().isPast(now.nowUnixSeconds())));
+              return areDead.getLast();
+            });
     return !areDead.contains(false);
   }
 }

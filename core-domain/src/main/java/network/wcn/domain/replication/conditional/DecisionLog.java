@@ -46,7 +46,7 @@ public record DecisionLog(
   /**
    * How long a decision is kept. This exceeds the possible clock difference between two requests.
    */
-  private static final long DECISION_SECONDS = 900;
+  static final long DECISION_SECONDS = 900;
 
   /** How far a write's version is backdated, so that a concurrent plain write wins. */
   private static final long VERSION_LAG_MICROS = 300_000_000;
@@ -123,12 +123,16 @@ public record DecisionLog(
 
   /** Returns this log's write, or empty if {@code digest} already reflects it or a later write. */
   public Optional<StoredRecord> writeMissingIn(Optional<StoredRecord> digest) {
-    return write.filter(own ->
-        digest.stream()
-            .map(StoredRecord::header)
-            .allMatch(held ->
-                own.header().payloadVersion().isAfter(held.payloadVersion())
-                    || own.header().version().isAfter(held.version())));
+    return write.filter(own -> isMissingIn(own, digest.map(StoredRecord::header)));
+  }
+
+  /**
+   * Returns whether a record with the header {@code held} reflects neither it nor a later write.
+   */
+  static boolean isMissingIn(StoredRecord write, Optional<RecordHeader> held) {
+    return held.isEmpty()
+        || write.header().payloadVersion().isAfter(held.get().payloadVersion())
+        || write.header().version().isAfter(held.get().version());
   }
 
   /** Returns what {@code digest} will be once this log's write is committed. */
@@ -223,7 +227,7 @@ public record DecisionLog(
         && header.expiration().unixSeconds() >= time.unixSeconds();
   }
 
-  private static RecordVersion following(long versionMicros, RecordVersion requested) {
+  static RecordVersion following(long versionMicros, RecordVersion requested) {
     return new RecordVersion(Math.max(versionMicros + 1, requested.micros() - VERSION_LAG_MICROS));
   }
 
@@ -250,7 +254,7 @@ public record DecisionLog(
    * set c, which was delayed    200   301   c wins; it would have lost to 301
    * </pre>
    */
-  private static StoredRecord directlyAfterValueOf(
+  static StoredRecord directlyAfterValueOf(
       RecordHeader old, StoredRecord written, RecordVersion requested) {
     // GC replaces an expired value with a tombstone one version below it.
     long valueMicros =
@@ -266,9 +270,7 @@ public record DecisionLog(
   }
 
   private DecisionLog claimedBy(Turn wanted) {
-    return wanted.holdMillis() > 0 && turn.stream().noneMatch(held -> held.precedes(wanted))
-        ? new DecisionLog(write, decisions, horizon, Optional.of(wanted))
-        : this;
+    return new DecisionLog(write, decisions, horizon, wanted.claim(turn));
   }
 
   /**
@@ -276,10 +278,7 @@ public record DecisionLog(
    * client's turn.
    */
   public Duration delayOf(Proposal proposal, Turn own) {
-    return Duration.ofMillis(
-        turn.filter(held -> held.precedes(own) && proposal.log.turn.isEmpty())
-            .map(Turn::holdMillis)
-            .orElse(0));
+    return own.delay(turn, proposal.log.turn);
   }
 
   /** Returns whether {@code condition} holds for the {@linkplain #digestOf digest} {@code live}. */

@@ -1,15 +1,18 @@
 package network.wcn.domain.replication.conditional;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.ExactExpiry;
@@ -59,6 +62,7 @@ public record LocalDecision(
         || key.sizeBytes() > MAX_KEY_BYTES
         || !database.isComplete(key)
         || key.namespace().isVerified()
+        || !LogStatus.areSettled(List.of(Acceptor.statusOfKeyLog(key, stored, nowUnixSeconds)))
         || RequestLimits.OF_REPLICATION
             .check(request.write(), clockUnixMillis / 1_000)
             .isPresent()) {
@@ -67,7 +71,7 @@ public record LocalDecision(
     Observed observed =
         Acceptor.observe(
             key,
-            stored.apply(key),
+            MapHeaderReader.read(key, stored),
             new ExactExpiry(database.records(), nowUnixSeconds, clockUnixMillis));
     DecisionLog.Proposal chosen = log.get().decide(request, observed, nowUnixSeconds);
     if (log.get().delayOf(chosen, request.turn()).isPositive()) {

@@ -1,14 +1,19 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -39,16 +44,17 @@ final class BallotRound {
   private final Set<Integer> possible;
   private final Set<Integer> capable;
   private final Map<Integer, Vote> granted = new LinkedHashMap<>();
+  private final List<ReplicaMetadata> details = new ArrayList<>();
   private final Set<Integer> full = new HashSet<>(0);
   private int voteCount;
   private boolean lacksMap = true;
 
-  BallotRound(PendingCalls calls, ReplicaRequest.Paxos request) {
+  BallotRound(PendingCalls calls, ReplicaRequest request) {
     this(calls, request, _ -> true);
   }
 
   /** Makes a round in which only the votes that are {@code isUsable} count towards a quorum. */
-  BallotRound(PendingCalls calls, ReplicaRequest.Paxos request, Predicate<Vote> isUsable) {
+  BallotRound(PendingCalls calls, ReplicaRequest request, Predicate<Vote> isUsable) {
     this.calls = calls;
     this.quorum = calls.context().quorum();
     this.request = request;
@@ -75,6 +81,18 @@ final class BallotRound {
 
   Map<Integer, Vote> granted() {
     return granted;
+  }
+
+  /** Returns all that the replicas have said with the {@link #granted} votes, in the same order. */
+  List<ReplicaMetadata> details() {
+    return details;
+  }
+
+  /** Returns the state with the highest accepted ballot among the promises. */
+  Optional<StoredRecord> highestAccepted() {
+    return granted.values().stream()
+        .flatMap(vote -> vote.accepted().stream())
+        .reduce(StoredRecord::merge);
   }
 
   /** Returns the replicas that have refused because their disks are full. */
@@ -113,7 +131,14 @@ final class BallotRound {
     if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded response))) {
       return failed(replica, reply);
     }
-    if (!(response.metadata().orElse(null) instanceof Vote vote)) {
+    Vote vote =
+        switch (response.metadata().orElse(null)) {
+          case Vote plain -> plain;
+          case ReplicaMetadata.KeyPromise promise -> promise.vote();
+          case ReplicaMetadata.BesideKeyLog promise -> promise.vote();
+          case null, default -> null;
+        };
+    if (vote == null) {
       capable.remove(replica);
       return failed(replica, reply);
     }
@@ -129,6 +154,7 @@ final class BallotRound {
       return failed(replica, reply);
     }
     granted.put(replica, vote);
+    details.add(response.metadata().orElseThrow());
     lacksMap &= ReplicaMessages.lacksMap(response);
     return quorum.isReachedBy(granted.keySet()) ? new Result.Granted() : new Result.Open();
   }

@@ -4,6 +4,7 @@ import java.util.List;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
@@ -25,7 +26,11 @@ public abstract sealed class Coordination
         SetExpCoordination,
         RecordReadCoordination,
         MapReadCoordination,
-        ConditionalCoordination,
+        MapHeaderAgreement,
+        Proposer,
+        KeyReadCoordination,
+        StoredRecordCoordination,
+        RefusingCoordination,
         ListCoordination {
   final CoordinationContext context;
   final PendingCalls calls;
@@ -48,6 +53,9 @@ public abstract sealed class Coordination
               .isPresent();
       return new ConditionalCoordination(request, context, excludesReference);
     }
+    if (operation instanceof Operation.OfKey && !view.releases().hasAtomicKeys()) {
+      return new RefusingCoordination(Refusal.Kind.NO_ATOMIC_KEYS.refusal(), context);
+    }
     return operation instanceof Operation.ListKeys list
         ? new ListCoordination(list, context, view)
         : of(operation, context);
@@ -58,8 +66,15 @@ public abstract sealed class Coordination
     return switch (operation) {
       case Operation.SetExp change -> new SetExpCoordination(change, context);
       case Operation.Write write -> new WriteCoordination(write, context);
-      case Operation.RecordRead recordRead -> new RecordReadCoordination(recordRead, context);
-      case Operation.MapRead mapRead -> new MapReadCoordination(mapRead, context);
+      case Operation.RecordRead read when read.recordKey() instanceof RecordKey.Field field ->
+          new MapHeaderAgreement(
+              field.map(), context, () -> new RecordReadCoordination(read, context));
+      case Operation.RecordRead read -> new RecordReadCoordination(read, context);
+      case Operation.MapRead read ->
+          new MapHeaderAgreement(
+              read.mapKey(), context, () -> new MapReadCoordination(read, context));
+      case Operation.ReadKey read -> new KeyReadCoordination(read, context);
+      case Operation.UpdateKey update -> new KeyCoordination(update, context);
       case Operation.CompareAndSet conditional ->
           new ConditionalCoordination(conditional, context, /* excludesReference= */ false);
       case Operation.Batch _ ->
@@ -76,7 +91,7 @@ public abstract sealed class Coordination
 
   /** Reports the result of the request with that number. */
   public final List<CoordinatorEffect> onReply(int call, ReplicaReply reply) {
-    onReply(calls.settle(call), reply);
+    onReply(calls.settle(call), comparesMapHeaders() ? reply : reply.withoutMapHeader());
     return calls.take();
   }
 
@@ -94,6 +109,11 @@ public abstract sealed class Coordination
 
   void refuse(Refusal refusal) {
     calls.answer(StorageResponse.of(refusal));
+  }
+
+  /** Returns whether replies keep their {@link ReplicaReply#mapHeader}. */
+  boolean comparesMapHeaders() {
+    return false;
   }
 
   abstract void askFirst();

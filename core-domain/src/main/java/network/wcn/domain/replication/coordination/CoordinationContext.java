@@ -93,4 +93,15 @@ public record CoordinationContext(
     return !quorum.primary().replicas().contains(replica)
         && reply.isRefused(Refusal.Kind.REFILLING);
   }
+
+  /** Returns this context for reads of what was live at another time. */
+  CoordinationContext at(long unixSeconds) {
+    return new CoordinationContext(
+        keyspaceVersion, unixSeconds, quorum, plan, budget, isOverloaded);
+  }
+
+  CoordinationContext withPlan(ReadPlan other) {
+    return new CoordinationContext(
+        keyspaceVersion, nowUnixSeconds, quorum, other, budget, isOverloaded);
+  }
 }

@@ -30,7 +30,11 @@ record PageDigest(ReplicaMetadata.OfDigest digest, @Nullable MapPage page) {
       case ReplicaMetadata.OfPage _,
           ReplicaMetadata.OfRecord _,
           ReplicaMetadata.Vote _,
-          ReplicaMetadata.Paused _ ->
+          ReplicaMetadata.Paused _,
+          ReplicaMetadata.OfKey _,
+          ReplicaMetadata.KeyPromise _,
+          ReplicaMetadata.BesideKeyLog _,
+          ReplicaMetadata.UnderMapHeader _ ->
           Optional.empty();
     };
   }

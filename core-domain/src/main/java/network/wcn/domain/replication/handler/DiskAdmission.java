@@ -1,5 +1,7 @@
 package network.wcn.domain.replication.handler;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -8,14 +10,20 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.ops.DiskBudget.Level;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.conditional.Acceptor;
 import network.wcn.domain.replication.conditional.DecisionLog;
 import network.wcn.domain.replication.conditional.DecisionLogFormat;
+import network.wcn.domain.replication.conditional.KeyLog;
+import network.wcn.domain.replication.conditional.KeyLogFormat;
 import network.wcn.domain.verified.SignedRecord;
 
 /**
@@ -66,6 +74,14 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
    * none is written, and the response is {@link Refusal#diskFull}.
    */
   public GuardedWrite.Result admit(GuardedWrite.Result result) {
+    Optional<MapKey> ofKeyLog =
+        result.incoming().keySet().stream().flatMap(key -> KeyLog.keyOf(key).stream()).findAny();
+    if (ofKeyLog.isPresent()) {
+      return level == Level.ALL_WRITES
+              || level.compareTo(strictestLevelForKey(ofKeyLog.get(), result)) <= 0
+          ? result
+          : new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull()));
+    }
     Map<RecordKey, StoredRecord> admitted = new LinkedHashMap<>();
     for (Map.Entry<RecordKey, StoredRecord> each : result.incoming().entrySet()) {
       switch (verdictOn(each.getKey(), each.getValue())) {
@@ -86,6 +102,9 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     if (key.namespace().equals(Namespace.OF_NODES)) {
       return Level.DELETES_OF_STORED_VALUES;
     }
+    if (MapHeader.mapOf(key).isPresent()) {
+      return levelForHeader(before, after);
+    }
     Optional<RecordKey> target = Acceptor.recordOf(key);
     if (target.isPresent()) {
       return strictestLevelForPaxos(
@@ -97,6 +116,68 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     // A value that was accepted into the decision log must be committed, or no later
     // compare-and-set of the record could finish.
     return levelForValue(after.payload(), before, writeInLog(stored.apply(Acceptor.stateKey(key))));
+  }
+
+  /**
+   * A step of an atomic update is stored or refused as a whole. Writes that this database has
+   * accepted into the key's log must be committed, or no later update could finish.
+   */
+  private Level strictestLevelForKey(MapKey key, GuardedWrite.Result step) {
+    if (step.response() instanceof StorageResponse.Succeeded(_, var metadata)
+        && metadata.orElse(null) instanceof ReplicaMetadata.KeyPromise promise) {
+      return promise.view().filter(DiskAdmission::showsNoValue).isPresent()
+          ? Level.DELETES_AND_TTLS
+          : Level.DELETES_OF_STORED_VALUES;
+    }
+    RecordKey stateKey = KeyLog.stateKey(key);
+    Map<RecordKey, StoredRecord> writes = new HashMap<>(step.incoming());
+    writes.putAll(writesInLog(key, Optional.ofNullable(writes.remove(stateKey))));
+    writes.entrySet().removeAll(writesInLog(key, stored.apply(stateKey)).entrySet());
+    boolean deletesOnlyAbsent =
+        !writes.isEmpty()
+            && writes.entrySet().stream()
+                .allMatch(each ->
+                    isDelete(each.getKey(), each.getValue())
+                        && !holdsValue(each.getKey(), stored.apply(each.getKey())));
+    return writes.entrySet().stream()
+        .map(each -> levelInUpdate(each.getKey(), each.getValue()))
+        .min(Comparator.naturalOrder())
+        .map(strictest -> deletesOnlyAbsent ? Level.DELETES_AND_TTLS : strictest)
+        .orElse(Level.DELETES_OF_STORED_VALUES);
+  }
+
+  private Level levelInUpdate(RecordKey key, StoredRecord write) {
+    if (isDelete(key, write)) {
+      return Level.DELETES_OF_STORED_VALUES;
+    }
+    return MapHeader.mapOf(key).isPresent()
+        ? levelForHeader(stored.apply(key), write)
+        : levelForValue(write.payload(), stored.apply(key), Optional.empty());
+  }
+
+  private static Level levelForHeader(Optional<StoredRecord> before, StoredRecord after) {
+    return after.payload().isEmpty()
+            || MapHeader.of(Optional.of(after))
+                .clearedAt()
+                .isAfter(MapHeader.of(before).clearedAt())
+        ? Level.DELETES_OF_STORED_VALUES
+        : Level.DELETES_AND_TTLS;
+  }
+
+  private static boolean showsNoValue(KeyView view) {
+    return view.leading().isEmpty()
+        && view.end() != KeyView.End.GAVE_UP
+        && view.named().stream()
+            .flatMap(Optional::stream)
+            .noneMatch(record -> record.header().kind() == PayloadKind.VALUE);
+  }
+
+  private static Map<RecordKey, StoredRecord> writesInLog(
+      MapKey key, Optional<StoredRecord> state) {
+    return state
+        .flatMap(own -> KeyLogFormat.decode(key, own.payload()))
+        .map(KeyLog::writes)
+        .orElse(Map.of());
   }
 
   /** A decision log contains its latest write, whose value may be new to this database. */

@@ -7,9 +7,11 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -17,7 +19,9 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.conditional.Acceptor;
+import network.wcn.domain.replication.conditional.KeyAcceptor;
 import network.wcn.domain.replication.conditional.LocalDecision;
+import network.wcn.domain.replication.conditional.LocalKeyDecision;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
@@ -56,6 +60,12 @@ public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing
       case ReplicaRequest.Decide(var operation, long now) ->
           new ReplicaStep.CommitGuarded(
               request, new LocalDecision(operation, reads, now, clockUnixMillis));
+      case ReplicaRequest.ReadKey read -> new ReplicaStep.ReadKey(read, reads);
+      case ReplicaRequest.KeyPaxos paxos ->
+          new ReplicaStep.CommitGuarded(request, new KeyAcceptor(paxos, reads, clockUnixMillis));
+      case ReplicaRequest.DecideKey(var operation, long now) ->
+          new ReplicaStep.CommitGuarded(
+              request, new LocalKeyDecision(operation, reads, now, clockUnixMillis));
       // Nodes list their own namespace to find out whether a database supports listings.
       case ReplicaRequest.ListKeys(var list, _) when list.namespace().equals(Namespace.OF_NODES) ->
           new ReplicaStep.Respond(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
@@ -76,9 +86,25 @@ public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing
       case ReplicaRequest.Paxos paxos ->
           RequestLimits.OF_REPLICATION.check(
               new Operation.Del(paxos.key(), paxos.ballot()), nowUnixSeconds);
-      case ReplicaRequest.Read _, ReplicaRequest.Decide _, ReplicaRequest.ListKeys _ ->
+      case ReplicaRequest.KeyPaxos paxos ->
+          checkUpdate(KeySelection.of(paxos.key()), paxos.ballot(), nowUnixSeconds);
+      case ReplicaRequest.DecideKey(var update, _) ->
+          checkUpdate(update.selection(), update.id().time(), nowUnixSeconds);
+      case ReplicaRequest.Read _,
+          ReplicaRequest.ReadKey _,
+          ReplicaRequest.Decide _,
+          ReplicaRequest.ListKeys _ ->
           Optional.empty();
     };
+  }
+
+  /** The writes of an atomic update carry no signatures. */
+  private static Optional<Refusal> checkUpdate(
+      KeySelection selection, RecordVersion ballot, long nowUnixSeconds) {
+    return selection.key().namespace().isVerified()
+        ? Optional.of(SignatureCheck.NOT_SIGNED)
+        : RequestLimits.OF_REPLICATION.check(
+            new Operation.Del(selection.single(), ballot), nowUnixSeconds);
   }
 
   private static ReplicaStep write(ReplicaRequest.Write request) {

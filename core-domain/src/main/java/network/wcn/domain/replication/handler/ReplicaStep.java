@@ -12,6 +12,7 @@ import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
+import network.wcn.domain.replication.conditional.KeyReads;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -45,13 +46,27 @@ public sealed interface ReplicaStep {
   record Respond(StorageResponse response) implements Serve {}
 
   /** Respond with {@link #answer}, on a thread that may read the store. */
-  record ReadStore(ReplicaRequest.Read request, StorageReads reads) implements Serve {
+  sealed interface Read extends Serve {
+    /** Returns what is read, by which the database estimates the cost. */
+    Operation operation();
+
     /**
      * Returns the response.
      *
      * @param records any reader of the database, such as its cache
      * @param isOverdue whether the caller has given up
      */
+    StorageResponse answer(RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis);
+  }
+
+  /** A plain read. */
+  record ReadStore(ReplicaRequest.Read request, StorageReads reads) implements Read {
+    @Override
+    public Operation operation() {
+      return request.operation();
+    }
+
+    @Override
     public StorageResponse answer(
         RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
       return reads
@@ -60,12 +75,30 @@ public sealed interface ReplicaStep {
     }
   }
 
+  /** An atomic read of several records of one key. */
+  record ReadKey(ReplicaRequest.ReadKey request, StorageReads reads) implements Read {
+    @Override
+    public Operation operation() {
+      return new Operation.ReadKey(request.selection());
+    }
+
+    @Override
+    public StorageResponse answer(
+        RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
+      return KeyReads.answer(request, reads.from(records, isOverdue), clockUnixMillis);
+    }
+  }
+
   /** Respond with {@link #answer}, on a thread that may scan the store for a long time. */
   record ScanKeys(Operation.ListKeys list, ExactExpiry now, Supplier<MissingShards> missing)
       implements Serve {
     /** Returns the response. */
     public StorageResponse answer(KeyScan.Records records) {
-      return KeyScan.answer(list, records.shownBy(now), missing, now.nowUnixSeconds());
+      return KeyScan.answer(
+          list,
+          records.withMapHeaders(list.namespace(), now.records()).shownBy(now),
+          missing,
+          now.nowUnixSeconds());
     }
   }
 

@@ -1,11 +1,13 @@
 package network.wcn.domain.replication.listing;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -15,9 +17,11 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.ExactExpiry;
@@ -56,6 +60,22 @@ public final class KeyScan {
     default Records shownBy(ExactExpiry expiry) {
       return (shards, from, visitor) ->
           walk(shards, from, (key, record) -> visitor.test(key, expiry.shown(record)));
+    }
+
+    /** Returns these records with the range writes of the maps in {@code namespace} applied. */
+    default Records withMapHeaders(Namespace namespace, RecordReader headers) {
+      Map<MapKey, MapHeader> known = new HashMap<>();
+      Function<MapKey, MapHeader> read = map -> MapHeader.of(headers.read(MapHeader.keyOf(map)));
+      return (shards, from, visitor) ->
+          walk(
+              shards,
+              from,
+              (key, record) ->
+                  visitor.test(
+                      key,
+                      key instanceof RecordKey.Field field && key.namespace().equals(namespace)
+                          ? known.computeIfAbsent(field.map(), read).appliedTo(record)
+                          : record));
     }
 
     /** Returns the records of a map in memory, which has that order. */
@@ -138,15 +158,9 @@ public final class KeyScan {
     if (header.isLive(nowUnixSeconds)) {
       ListedKey sure = new ListedKey(name.key(), name.isMap(), evidenceOf(key, header));
       byName.merge(name, sure, (first, _) -> first.isSure() ? first : sure);
-    } else if (behindMap.isPresent() || mayProlongValue(header)) {
+    } else if (behindMap.isPresent() || header.mayExtendValue(nowUnixSeconds)) {
       byName.putIfAbsent(name, name);
     }
-  }
-
-  /** The replicas that have the value may all have missed this change of its expiration. */
-  private boolean mayProlongValue(RecordHeader header) {
-    return header.version().isAfter(header.payloadVersion())
-        && !header.expiration().isPast(nowUnixSeconds);
   }
 
   private static long evidenceOf(RecordKey key, RecordHeader header) {

@@ -24,11 +24,14 @@ import network.wcn.domain.record.StoredRecord;
  */
 public record ExactExpiry(RecordReader records, long nowUnixSeconds, long clockUnixMillis)
     implements RecordReader {
+  /** A replica's time is ignored if it is so far ahead of the coordinator's. */
+  public static final long IGNORED_FROM_SECONDS = 2;
+
   private boolean hasJustPassed(Expiration expiration) {
     return expiration.unixSeconds() == nowUnixSeconds + 1
         && expiration.unixMillis() % 1_000 != 0
         && expiration.unixMillis() <= clockUnixMillis
-        && clockUnixMillis / 1_000 <= nowUnixSeconds + 1;
+        && clockUnixMillis / 1_000 < nowUnixSeconds + IGNORED_FROM_SECONDS;
   }
 
   private RecordHeader shown(RecordHeader header) {

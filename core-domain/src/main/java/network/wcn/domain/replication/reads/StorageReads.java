@@ -15,6 +15,8 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -63,12 +65,25 @@ public record StorageReads(
   }
 
   /**
-   * Answers a read as {@link #answer} does, with the {@link ExactExpiry} at the database's time.
+   * Answers a read as {@link #answer} does, with the range writes of a {@link MapHeader} and the
+   * {@link ExactExpiry} at the database's time.
    */
   public StorageResponse answerAt(
       Operation.Read read, Optional<RequestTrailer.Read> asked, long clockUnixMillis) {
     long now = asked.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixMillis / 1_000);
-    return from(new ExactExpiry(records, now, clockUnixMillis), isOverdue).answer(read, asked, now);
+    Optional<StoredRecord> header =
+        read instanceof Operation.RecordRead one && one.recordKey() instanceof RecordKey.Single
+            ? Optional.empty()
+            : records.read(MapHeader.keyOf(new MapKey(read.namespace(), read.key())));
+    MapHeader ofMap = MapHeader.of(header);
+    RecordReader shown = new ExactExpiry(MapHeaderReader.of(records, ofMap), now, clockUnixMillis);
+    StorageResponse response = from(shown, isOverdue).answer(read, asked, now);
+    return !ofMap.rangeVersion().isNone()
+            && response instanceof StorageResponse.Succeeded(var answer, var metadata)
+        ? new StorageResponse.Succeeded(
+            answer,
+            metadata.map(own -> new ReplicaMetadata.UnderMapHeader(own, header.orElseThrow())))
+        : response;
   }
 
   /**

@@ -25,6 +25,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.ops.DiskBudget;
+import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
@@ -148,8 +149,10 @@ final class VotingReplicas implements RepairBudget {
           commit(replica, write.decide(handler.reads().records()::read));
       case ReplicaStep.Commit(_, var key, var record) ->
           commit(replica, new GuardedWrite.Result(Map.of(key, record), WriteCoordination.DONE));
-      case ReplicaStep.ReadStore(var read, var reads) ->
-          reads.answer(read.operation(), read.metadata().filter(_ -> !isEarlier), NOW);
+      case ReplicaStep.ReadStore(var read, var reads) when isEarlier ->
+          reads.answer(read.operation(), Optional.empty(), NOW);
+      case ReplicaStep.Read read ->
+          read.answer(handler.reads().records(), () -> false, NOW * 1_000);
       case ReplicaStep.ScanKeys scan -> scan.answer(KeyScan.Records.of(store));
       case ReplicaStep.Respond(var response) -> response;
       case ReplicaStep.Reject(var refusal) -> StorageResponse.of(refusal);
@@ -202,7 +205,13 @@ final class VotingReplicas implements RepairBudget {
       for (var entry : store.entrySet()) {
         if (entry.getKey() instanceof RecordKey.Field field
             && field.map().equals(map)
-            && !visitor.visit(field.field(), entry.getValue().header(), 0, Bytes::empty)) {
+            && after.stream()
+                .allMatch(cursor -> FieldOrder.INSTANCE.compare(field.field(), cursor) > 0)
+            && !visitor.visit(
+                field.field(),
+                entry.getValue().header(),
+                entry.getValue().payload().size(),
+                entry.getValue()::payload)) {
           return;
         }
       }

@@ -57,7 +57,9 @@ final class ClientSession implements CallHandler {
       return;
     }
     if (call.method().equals(StorageMethod.GET_TIME)) {
-      call.answer(TimeCodec.encode(coordinator.unixMicros(), view.settings().maxTtl()));
+      call.answer(
+          TimeCodec.encode(
+              coordinator.unixMicros(), view.settings().maxTtl(), view.releases().hasAtomicKeys()));
       return;
     }
     // Trailers of clients are ignored.

@@ -109,7 +109,8 @@ public final class DatabaseGate {
 
     private static boolean isClientWrite(RpcMethod method, Bytes request) {
       try {
-        return StorageMethod.WRITES.contains(method)
+        // Atomic updates travel as a read of the expiration.
+        return (StorageMethod.WRITES.contains(method) || method.equals(StorageMethod.GET_EXP))
             && Replica.isClientWrite(StorageCodec.decodeRequest(method, request));
       } catch (MalformedMessageException _) {
         return true;

@@ -1,0 +1,113 @@
+package network.wcn.client;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import network.wcn.client.internal.operation.NamespaceOperations;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Atomic reads and updates of everything that has one key: several fields of its map, the map's
+ * TTL, and its single record. Thread-safe. Methods block and fail as those of {@link RecordHandle}
+ * do.
+ *
+ * <pre>{@code
+ * boolean isMoved = records.key("cart:7").update(cart -> {
+ *   Optional<Bytes> item = cart.map().field("wanted").value();
+ *   item.ifPresent(value -> {
+ *     cart.map().field("wanted").delete();
+ *     cart.map().field("bought").set(value, Duration.ofDays(1));
+ *   });
+ *   return item.isPresent();
+ * });
+ * }</pre>
+ *
+ * <p>A function may be called several times: on a guess, before all that it needs has been read,
+ * and after each conflict. Only its last call counts, so it must be fast and free of side effects,
+ * and must not keep the draft. If it throws, nothing is changed. One that uses too much of the key
+ * fails with {@link KeyTooLargeException}.
+ *
+ * <p>This needs a network that {@linkplain Records#hasAtomicKeys has atomic keys}.
+ *
+ * @see "docs/use/atomic-keys.md"
+ */
+public final class KeyHandle {
+  private final NamespaceOperations operations;
+  private final Bytes key;
+  private final Wanted wanted;
+
+  KeyHandle(NamespaceOperations operations, Bytes key, Wanted wanted) {
+    this.operations = operations;
+    this.key = key;
+    this.wanted = wanted;
+  }
+
+  /** Returns a handle that reads {@code parts} at once, which saves further reads later. */
+  public KeyHandle loading(Wanted parts) {
+    return new KeyHandle(operations, key, parts);
+  }
+
+  /**
+   * Returns what {@code function} makes of one snapshot of the key.
+   *
+   * @throws IllegalStateException if it changes the draft
+   */
+  public <T extends @Nullable Object> T read(Function<KeyDraft, T> function) {
+    LastResult<T> last = new LastResult<>(function);
+    DraftRun run = operations.readKey(key, wanted, last);
+    if (run.draft().isChanged()) {
+      throw new IllegalStateException("a read cannot change the key; use update");
+    }
+    return last.after(run.outcomes().getFirst());
+  }
+
+  /**
+   * Stores all changes that {@code function} makes to the draft, provided that nothing that it has
+   * read has changed, and returns its result. This client's updates of a key run one after another,
+   * and queued ones are combined into one write.
+   */
+  @CanIgnoreReturnValue
+  public <T extends @Nullable Object> T update(Function<KeyDraft, T> function) {
+    LastResult<T> last = new LastResult<>(function);
+    return last.after(RecordHandle.await(operations.updateKey(key, wanted, last)));
+  }
+
+  /** Keeps what a function has returned last. */
+  private static final class LastResult<T extends @Nullable Object> implements Consumer<KeyDraft> {
+    private final Function<KeyDraft, T> function;
+    private volatile List<T> result = List.of();
+
+    LastResult(Function<KeyDraft, T> function) {
+      this.function = function;
+    }
+
+    @Override
+    public void accept(KeyDraft draft) {
+      try {
+        result = Collections.singletonList(function.apply(draft));
+      } catch (Error e) {
+        // It must reach the caller, and not end the thread that serves the key's queue.
+        throw new CompletionException(e);
+      }
+    }
+
+    T after(DraftRun.Outcome outcome) {
+      RuntimeException failure = outcome.failure().orElse(null);
+      if (failure instanceof CompletionException && failure.getCause() instanceof Error error) {
+        throw error;
+      }
+      if (failure != null) {
+        throw failure;
+      }
+      return result.getFirst();
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package network.wcn.client.internal.operation;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import network.wcn.client.OperationException;
+import network.wcn.client.internal.Futures;
+import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.MapKey;
+import network.wcn.port.time.Ticker;
+
+/**
+ * The attempts to apply a key's queued atomic updates. The first may run on a guess. After a lost
+ * race they claim a {@link Turn}. Blocks; not thread-safe.
+ */
+final class KeyRounds {
+  private static final System.Logger LOG = System.getLogger(KeyRounds.class.getName());
+
+  /** One update; {@code wanted} is what it is expected to read. */
+  record Step(NamespaceOperations operations, Wanted wanted, Consumer<KeyDraft> function) {}
+
+  private final MapKey key;
+  private final UpdateQueues queues;
+  private final RecentKeys recent;
+  private final Ticker ticker;
+
+  /** Present after a conflict. */
+  private Optional<Turn> turn = Optional.empty();
+
+  /** What the steps of the lost attempt have needed. */
+  private Wanted learned = Wanted.NOTHING;
+
+  KeyRounds(MapKey key, UpdateQueues queues, Ticker ticker) {
+    this.key = key;
+    this.queues = queues;
+    this.recent = queues.recentKeys();
+    this.ticker = ticker;
+  }
+
+  /** See {@link SerialQueues.Rounds#run}. */
+  List<CompletableFuture<DraftRun.Outcome>> run(List<Step> queued) {
+    List<Step> steps = combinable(queued);
+    try {
+      return attempt(steps).stream().map(CompletableFuture::completedFuture).toList();
+    } catch (KeyTooLargeException e) {
+      learned = Wanted.NOTHING;
+      return steps.size() == 1
+          ? List.of(CompletableFuture.failedFuture(e))
+          : run(steps.subList(0, steps.size() / 2));
+    }
+  }
+
+  /** Returns the first steps, as far as they encrypt alike and fit into one read. */
+  private static List<Step> combinable(List<Step> queued) {
+    NamespaceOperations first = queued.getFirst().operations;
+    int fields = queued.getFirst().wanted.fields().size();
+    int count = 1;
+    for (; count < queued.size() && queued.get(count).operations.encryptsLike(first); count++) {
+      fields += queued.get(count).wanted.fields().size();
+      if (fields > KeySelection.MAX_MAP_FIELDS) {
+        break;
+      }
+    }
+    return queued.subList(0, count);
+  }
+
+  private List<DraftRun.Outcome> attempt(List<Step> steps) {
+    NamespaceOperations operations = steps.getFirst().operations;
+    KeyLoader loader = new KeyLoader(operations, key, recent);
+    List<Consumer<KeyDraft>> functions = steps.stream().map(Step::function).toList();
+    Optional<LoadedKey> guess =
+        turn.isPresent() ? Optional.empty() : recent.guess(key, operations.clock().unixMillis());
+    if (guess.isPresent()) {
+      DraftRun run = loader.runOn(guess.get(), functions);
+      // Only a write would verify the guess.
+      if (run.missing().isEmpty()
+          && run.draft().isChanged()
+          && storesGuess(operations, guess.get(), run)) {
+        return run.outcomes();
+      }
+      learned = run.missing().orElseGet(run.draft()::used);
+    }
+    long startNanos = ticker.nanos();
+    Wanted wanted = Wanted.allOf(steps.stream().map(Step::wanted).toList()).and(learned);
+    KeyLoader.Loaded read = loader.load(wanted, functions);
+    Optional<Turn> claimed = turn;
+    turn = Optional.empty();
+    learned = Wanted.NOTHING;
+    if (!read.run().draft().isChanged()) {
+      return read.run().outcomes();
+    }
+    UpdateId id = nextId(operations);
+    Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
+    if (store(operations, read.loaded(), read.run(), id, own)) {
+      return read.run().outcomes();
+    }
+    turn = Optional.of(own.afterLoss(ticker.nanos() - startNanos));
+    learned = read.wanted();
+    return List.of();
+  }
+
+  private boolean storesGuess(NamespaceOperations operations, LoadedKey guess, DraftRun run) {
+    UpdateId id = nextId(operations);
+    boolean wasRight = false;
+    try {
+      wasRight = store(operations, guess, run, id, new Turn(id.time(), 0));
+    } catch (OperationException e) {
+      // A quota or a full disk must not fail steps that would change nothing.
+      if (e.kind() != OperationException.Kind.INVALID
+          && e.kind() != OperationException.Kind.INTERNAL) {
+        throw e;
+      }
+    }
+    recent.rate(guess, wasRight);
+    return wasRight;
+  }
+
+  private UpdateId nextId(NamespaceOperations operations) {
+    return queues.nextUpdateId(operations.clock().nextVersion(operations.single(key.key())));
+  }
+
+  private boolean store(
+      NamespaceOperations operations, LoadedKey loaded, DraftRun run, UpdateId id, Turn own) {
+    KeyDraft.Result result = run.draft().result();
+    recent.put(key, Optional.empty());
+    if (!operations
+        .sender()
+        .decide(new Operation.UpdateKey(result.condition(), result.change(), id, own))) {
+      return false;
+    }
+    recent.put(key, result.after());
+    if (result.changesMap()
+        && loaded.legacyTtl().filter(notes -> notes.ofMap().isExplicit()).isPresent()) {
+      deleteLegacyTtl(operations);
+    }
+    return true;
+  }
+
+  /** The update has been applied, so a failure here must not make its caller repeat it. */
+  private void deleteLegacyTtl(NamespaceOperations operations) {
+    try {
+      Futures.await(operations.del(LegacyTtl.noteOf(key)));
+    } catch (OperationException e) {
+      LOG.log(System.Logger.Level.DEBUG, "The former TTL of a map could not be deleted", e);
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package network.wcn.client.internal.operation;
+
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.port.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a client guesses of the keys that it has recently used, and of the replicas' time. A right
+ * guess saves the read before an update. Each key has one slot, which it shares with others. Losing
+ * an entry costs only speed. Thread-safe.
+ */
+final class RecentKeys {
+  private static final int SLOTS = 4_096;
+  private static final int MAX_RECORDS = 16;
+  private static final int MAX_BYTES = 512;
+
+  /** How long the replicas' time is derived from the last read. */
+  private static final long TIME_VALID_MILLIS = 10_000;
+
+  /** A clock that has gained more on the ticker has jumped. */
+  private static final long MAX_GAIN_MILLIS = 50;
+
+  /** {@code last} is empty if the key is in use, but too large to remember. */
+  private record Entry(MapKey key, Optional<LoadedKey> last) {}
+
+  private record Offset(long millis, long atUnixMillis, long atNanos) {}
+
+  private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
+  private final Pause ofAbsent = new Pause();
+  private final Pause ofUnchanged = new Pause();
+  private final Ticker ticker;
+  private volatile Optional<Offset> offset = Optional.empty();
+
+  /** Skips guesses after a wrong one, the longer the more often they are wrong. */
+  private static final class Pause {
+    private static final int MAX_SKIPS = 64;
+
+    private int length;
+    private int left;
+
+    synchronized boolean allowsGuess() {
+      left = Math.max(-1, left - 1);
+      return left < 0;
+    }
+
+    synchronized void rate(boolean wasRight) {
+      left = wasRight ? 0 : length;
+      length = wasRight ? length / 2 : Math.min(MAX_SKIPS, 4 * length + 1);
+    }
+  }
+
+  RecentKeys(Ticker ticker) {
+    this.ticker = ticker;
+  }
+
+  private static int slotOf(MapKey key) {
+    return Math.floorMod(key.hashCode(), SLOTS);
+  }
+
+  /** Notes the time of a snapshot that was read between two readings of the client's clock. */
+  void onTime(long replicaUnixMillis, long sentUnixMillis, long receivedUnixMillis) {
+    long nearest =
+        Math.clamp(replicaUnixMillis, sentUnixMillis, Math.max(sentUnixMillis, receivedUnixMillis));
+    offset =
+        Optional.of(new Offset(replicaUnixMillis - nearest, receivedUnixMillis, ticker.nanos()));
+  }
+
+  void put(MapKey key, Optional<LoadedKey> state) {
+    if (key.key().size() <= MAX_BYTES) {
+      entries.set(slotOf(key), new Entry(key, state.filter(RecentKeys::isWorthKeeping)));
+    }
+  }
+
+  /** No condition covers a legacy TTL, so one must not be used for long after it was read. */
+  private static boolean isWorthKeeping(LoadedKey state) {
+    KeySnapshot snapshot = state.snapshot();
+    if (snapshot.named().size() + snapshot.leading().size() > MAX_RECORDS
+        || state.legacyTtl().filter(notes -> !notes.equals(LegacyTtl.NONE)).isPresent()) {
+      return false;
+    }
+    long bytes = 0;
+    for (Bytes name : state.selection().fields()) {
+      bytes += name.size();
+    }
+    for (Optional<LiveRecord> record : snapshot.named()) {
+      bytes += record.map(own -> own.value().size()).orElse(0);
+    }
+    for (MapEntry entry : snapshot.leading()) {
+      bytes += entry.field().size() + entry.record().value().size();
+    }
+    return bytes <= MAX_BYTES;
+  }
+
+  /** Follows this client's plain writes. */
+  void onPlainWrite(Operation.Write write) {
+    MapKey key = new MapKey(write.namespace(), write.key());
+    put(
+        key,
+        switch (write) {
+          case Operation.Set(RecordKey.Single _, var value, var expiration, var version)
+              when value.size() <= MAX_BYTES ->
+              Optional.of(
+                  LoadedKey.guess(key, Optional.of(new LiveRecord(value, expiration, version))));
+          case Operation.Write _ -> Optional.empty();
+        });
+  }
+
+  /**
+   * Returns the key's likely state, unless such guesses have lately been wrong. A key that this
+   * client has not seen is taken to be absent.
+   */
+  Optional<LoadedKey> guess(MapKey key, long clientUnixMillis) {
+    Entry entry = entries.get(slotOf(key));
+    Optional<LoadedKey> last =
+        entry != null && entry.key.equals(key)
+            ? entry.last
+            : Optional.of(LoadedKey.guess(key, Optional.empty()));
+    return offset
+        .filter(known -> isCurrent(known, clientUnixMillis))
+        .flatMap(known -> last.map(state -> state.guessAt(clientUnixMillis + known.millis)))
+        .filter(guess -> pauseOf(guess).allowsGuess());
+  }
+
+  private boolean isCurrent(Offset known, long clientUnixMillis) {
+    long passedMillis = clientUnixMillis - known.atUnixMillis;
+    long tickedMillis = (ticker.nanos() - known.atNanos) / 1_000_000;
+    return passedMillis >= 0
+        && passedMillis < Math.min(TIME_VALID_MILLIS, tickedMillis + MAX_GAIN_MILLIS);
+  }
+
+  void rate(LoadedKey guess, boolean wasRight) {
+    pauseOf(guess).rate(wasRight);
+  }
+
+  private Pause pauseOf(LoadedKey guess) {
+    return guess.isAbsent() ? ofAbsent : ofUnchanged;
+  }
+}

@@ -1,0 +1,52 @@
+package network.wcn.domain.draft;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Runs several functions on one draft, one after the other, so that one request stores all of their
+ * changes. A function that throws changes nothing, and fails alone.
+ *
+ * @param outcomes of the first functions; the others did not fit into the request
+ * @param missing present if more has to be read. Then nothing else counts
+ */
+public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> missing) {
+  /** How a function has ended. It is final once the draft is stored, or known to be current. */
+  public record Outcome(Optional<RuntimeException> failure) {}
+
+  public DraftRun {
+    outcomes = List.copyOf(outcomes);
+  }
+
+  /** Runs as many of {@code functions} as fit, and at least one. */
+  public static DraftRun of(
+      Supplier<KeyDraft> drafts, List<? extends Consumer<KeyDraft>> functions) {
+    KeyDraft draft = drafts.get();
+    List<Outcome> outcomes = new ArrayList<>();
+    for (Consumer<KeyDraft> function : functions) {
+      Runnable undo = draft.savepoint();
+      Optional<RuntimeException> failure = Optional.empty();
+      try {
+        function.accept(draft);
+      } catch (RuntimeException e) {
+        failure = Optional.of(e);
+        undo.run();
+      }
+      if (draft.missing().isPresent()) {
+        return new DraftRun(draft, List.of(), draft.missing());
+      }
+      try {
+        draft.checkSize();
+      } catch (KeyTooLargeException e) {
+        return outcomes.isEmpty()
+            ? new DraftRun(drafts.get(), List.of(new Outcome(Optional.of(e))), Optional.empty())
+            : of(drafts, functions.subList(0, outcomes.size()));
+      }
+      outcomes.add(new Outcome(failure));
+    }
+    return new DraftRun(draft, outcomes, Optional.empty());
+  }
+}

@@ -1,0 +1,190 @@
+package network.wcn.domain.draft;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeyCondition;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.admission.RequestLimits;
+
+/**
+ * One key in memory, between the read and the write of an atomic update: its single record, and the
+ * map with the same key. Changes are visible to later calls on the draft, and are stored all
+ * together or not at all.
+ *
+ * <p>Only a part of the key may have been read. A method that needs more throws {@link
+ * NotLoadedException}, after which the client reads that part and starts over with a new draft. Not
+ * thread-safe.
+ *
+ * @see "docs/internals/atomic-keys.md"
+ */
+public final class KeyDraft {
+  final ReadSet reads;
+  final ValueCodec codec;
+
+  private final Duration maxTtl;
+  private final MapDraft map;
+  private final Map<Bytes, KeyChange.Edit> fieldEdits = new LinkedHashMap<>();
+  private Optional<KeyChange.Edit> singleEdit = Optional.empty();
+
+  /** An update to send, and the guess of the key once it is applied. */
+  public record Result(
+      KeyCondition condition, KeyChange change, Optional<LoadedKey> after, boolean changesMap) {}
+
+  /** {@code maxTtl} is the network's. */
+  public KeyDraft(LoadedKey loaded, ValueCodec codec, Duration maxTtl) {
+    this.reads = new ReadSet(loaded);
+    this.codec = codec;
+    this.maxTtl = maxTtl;
+    this.map = new MapDraft(this);
+  }
+
+  /** Returns the time of the network, which stands still for this draft. */
+  public long nowUnixMillis() {
+    return reads.unixMillis();
+  }
+
+  /** Returns the record that has this key and is no field. */
+  public RecordDraft single() {
+    return new RecordDraft(this, new RecordKey.Single(reads.key().namespace(), reads.key().key()));
+  }
+
+  public MapDraft map() {
+    return map;
+  }
+
+  /**
+   * Deletes the single record and the map. Even an absent single record gets a tombstone, because a
+   * plain write that has failed could still take effect.
+   */
+  public void delete() {
+    map.delete();
+    singleEdit = Optional.of(new KeyChange.Delete(/* cancelsFailedWrites= */ true));
+  }
+
+  Expiration expirationAfter(Duration ttl) {
+    return new TimeToLive(ttl, maxTtl).expirationFrom(nowUnixMillis() * 1_000);
+  }
+
+  /**
+   * An expiration that is kept is shortened if the network's owner has lowered the limit since. Any
+   * other one that is too late is refused here, so that it fails no other update.
+   */
+  Expiration withinMaxTtl(Expiration wanted, Optional<Expiration> old) {
+    Expiration latest = expirationAfter(maxTtl);
+    if (wanted.unixSeconds() <= latest.unixSeconds() + 1) {
+      return wanted;
+    }
+    Expiration ofMap = reads.header().expiration();
+    if (old.filter(wanted::equals).isEmpty() && !(ofMap.isExplicit() && ofMap.equals(wanted))) {
+      throw new IllegalArgumentException("the maximum TTL is " + TimeToLive.describe(maxTtl));
+    }
+    return wanted.isExplicit() ? latest : Expiration.ofDefault(latest.unixSeconds());
+  }
+
+  Optional<KeyChange.Edit> editOf(RecordKey key) {
+    return key instanceof RecordKey.Field field
+        ? Optional.ofNullable(fieldEdits.get(field.field()))
+        : singleEdit;
+  }
+
+  void edit(RecordKey key, KeyChange.Edit edit) {
+    switch (key) {
+      case RecordKey.Field field -> fieldEdits.put(field.field(), edit);
+      case RecordKey.Single _ -> singleEdit = Optional.of(edit);
+    }
+  }
+
+  Map<Bytes, KeyChange.Edit> fieldEdits() {
+    return fieldEdits;
+  }
+
+  void dropFieldEdits() {
+    fieldEdits.clear();
+  }
+
+  /** Returns what has to be read before the function is run again, if its run does not count. */
+  public Optional<Wanted> missing() {
+    return reads.missing();
+  }
+
+  /** Returns what functions have used of this draft, as a hint for the next read. */
+  public Wanted used() {
+    return reads.used();
+  }
+
+  /** Returns what undoes all later changes. What they have read stays part of the condition. */
+  public Runnable savepoint() {
+    Map<Bytes, KeyChange.Edit> savedFields = new LinkedHashMap<>(fieldEdits);
+    Optional<KeyChange.Edit> savedSingle = singleEdit;
+    Runnable ofMap = map.savepoint();
+    return () -> {
+      fieldEdits.clear();
+      fieldEdits.putAll(savedFields);
+      singleEdit = savedSingle;
+      ofMap.run();
+    };
+  }
+
+  public boolean isChanged() {
+    return singleEdit.isPresent() || !fieldEdits.isEmpty() || map.headerEdit().isPresent();
+  }
+
+  /**
+   * Checks that the update fits into one request.
+   *
+   * @throws KeyTooLargeException if it does not
+   */
+  public void checkSize() {
+    if (reads.usedFieldCount() > KeySelection.MAX_NAMED_FIELDS) {
+      throw KeyTooLargeException.ofFields();
+    }
+    long valueBytes =
+        Stream.concat(singleEdit.stream(), fieldEdits.values().stream())
+            .mapToLong(edit -> edit instanceof KeyChange.Put put ? put.value().size() : 0)
+            .sum();
+    if (reads.sizeBytes() + valueBytes > RequestLimits.MAX_CONDITIONAL_BYTES) {
+      throw KeyTooLargeException.ofBytes();
+    }
+  }
+
+  /** Returns the update that stores this draft's changes. */
+  public Result result() {
+    KeyCondition condition = reads.condition();
+    List<Optional<KeyChange.Edit>> edits = new ArrayList<>(List.of(singleEdit));
+    for (Bytes name : condition.selection().fields()) {
+      edits.add(Optional.ofNullable(fieldEdits.get(name)));
+    }
+    Optional<KeyChange.HeaderEdit> header = map.headerEdit();
+    KeyChange change = new KeyChange(edits, header);
+    boolean isPredictable =
+        header.isEmpty()
+            || (!header.get().clearsFields()
+                && header.get().replacedExpiration().isEmpty()
+                && reads.header().rangeVersion().isNone());
+    MapHeader next =
+        header
+            .map(edit ->
+                edit.isSet() || edit.expiration().isExplicit()
+                    ? new MapHeader(edit.isSet(), edit.expiration())
+                    : MapHeader.NONE)
+            .orElseGet(reads::header);
+    return new Result(
+        condition,
+        change,
+        isPredictable
+            ? Optional.of(reads.after(condition.selection(), change, next))
+            : Optional.empty(),
+        !fieldEdits.isEmpty() || header.isPresent());
+  }
+}

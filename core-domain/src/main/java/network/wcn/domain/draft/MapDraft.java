@@ -1,0 +1,370 @@
+package network.wcn.domain.draft;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldOrder;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.RecordVersion;
+
+/**
+ * The map of a {@link KeyDraft}. As a Redis hash does, it exists while it has a field, and loses
+ * its TTL with the last one.
+ *
+ * <p>A small map is deleted, and its TTL is changed, by an edit of each field. A larger one gets a
+ * range write in its {@link MapHeader}.
+ */
+public final class MapDraft {
+  /** The size of the largest map whose fields are edited one by one. */
+  static final int MAX_REWRITTEN_FIELDS = 128;
+
+  /**
+   * What the draft has made of the header.
+   *
+   * @param original the stored map's expiration
+   * @param isCleared whether all stored fields are deleted by a range write
+   * @param followsRange whether they get the new expiration by one
+   */
+  private record Head(
+      boolean isSet,
+      Expiration expiration,
+      Expiration original,
+      boolean isCleared,
+      boolean followsRange) {
+    Head with(boolean nextIsSet, Expiration next) {
+      return new Head(nextIsSet, next, original, isCleared, followsRange);
+    }
+  }
+
+  private final KeyDraft draft;
+  private final ReadSet reads;
+
+  /** Absent until it is first needed, because finding it may take further reads. */
+  private Optional<Head> head = Optional.empty();
+
+  private boolean isChanged;
+
+  MapDraft(KeyDraft draft) {
+    this.draft = draft;
+    this.reads = draft.reads;
+  }
+
+  /** Returns what restores the present state of the header. */
+  Runnable savepoint() {
+    Optional<Head> savedHead = head;
+    boolean wasChanged = isChanged;
+    return () -> {
+      head = savedHead;
+      isChanged = wasChanged;
+    };
+  }
+
+  public RecordDraft field(Bytes name) {
+    return new RecordDraft(draft, reads.key().field(name));
+  }
+
+  public RecordDraft field(String name) {
+    return field(Bytes.utf8(name));
+  }
+
+  /** Announces that these fields will be used, so that they are all read at once. */
+  public void load(Collection<Bytes> names) {
+    reads.require(names);
+  }
+
+  /** Returns a stored field after this draft's range writes. */
+  Optional<LiveRecord> stored(Bytes name) {
+    Optional<LiveRecord> stored = reads.field(name).filter(_ -> !isCleared());
+    return head.filter(Head::followsRange)
+        .flatMap(own ->
+            stored
+                .filter(field -> follows(field.expiration(), own.original, own.expiration))
+                .map(field -> new LiveRecord(field.value(), own.expiration, RecordVersion.NONE)))
+        .or(() -> stored);
+  }
+
+  /** A field that has the map's expiration from a range write lacks its millisecond. */
+  Expiration exact(Expiration ofField) {
+    Expiration ofMap = head.map(Head::expiration).orElse(reads.header().expiration());
+    return ofField.isDefault() && ofMap.isExplicit() && ofField.equals(ofMap) ? ofMap : ofField;
+  }
+
+  private boolean isCleared() {
+    return head.filter(Head::isCleared).isPresent();
+  }
+
+  /** Only a field that was given an exact time has a TTL of its own. */
+  private static boolean follows(Expiration ofField, Expiration from, Expiration to) {
+    return !ofField.isExact()
+        || ofField.unixMillis() == from.unixMillis()
+        || ofField.isLaterThan(to);
+  }
+
+  /** Returns whether the map has a field. */
+  public boolean exists() {
+    return draft.fieldEdits().values().stream()
+            .anyMatch(edit -> !(edit instanceof KeyChange.Delete))
+        || (!isCleared() && hasUneditedField());
+  }
+
+  private boolean hasUneditedField() {
+    Predicate<Bytes> isUnedited = name -> !draft.fieldEdits().containsKey(name);
+    if (reads.hasNamedField(isUnedited)) {
+      return true;
+    }
+    // The first fields usually settle it, however many were deleted.
+    return reads.leading(1).stream().anyMatch(isUnedited)
+        || (!reads.leading(1).isEmpty()
+            && reads.leading(storedDeletes() + 1).stream().anyMatch(isUnedited));
+  }
+
+  private int storedDeletes() {
+    return (int)
+        draft.fieldEdits().keySet().stream().filter(name -> reads.field(name).isPresent()).count();
+  }
+
+  /**
+   * Returns the names of all fields, in the order of a scan.
+   *
+   * @throws KeyTooLargeException if there are more than {@link KeySelection#MAX_MAP_FIELDS}
+   */
+  public List<Bytes> names() {
+    List<Bytes> names = firstNames(KeySelection.MAX_MAP_FIELDS + 1);
+    if (names.size() > KeySelection.MAX_MAP_FIELDS) {
+      throw KeyTooLargeException.ofFields();
+    }
+    return names;
+  }
+
+  /** Returns the names of the first {@code count} fields, or of all if there are fewer. */
+  public List<Bytes> firstNames(int count) {
+    NavigableSet<Bytes> names = new TreeSet<>(FieldOrder.INSTANCE);
+    if (!isCleared()) {
+      int needed = count + storedDeletes();
+      names.addAll(reads.leading(Math.min(needed, KeySelection.MAX_MAP_FIELDS + 1)));
+      if (needed > names.size() && names.size() > KeySelection.MAX_MAP_FIELDS) {
+        throw KeyTooLargeException.ofFields();
+      }
+    }
+    draft
+        .fieldEdits()
+        .forEach((name, edit) -> {
+          boolean _ = edit instanceof KeyChange.Delete ? names.remove(name) : names.add(name);
+        });
+    return names.stream().limit(count).toList();
+  }
+
+  /** Returns whether the map exists and holds the members of a set. */
+  public boolean isSet() {
+    return head.map(Head::isSet).orElseGet(() -> reads.header().isSet() && head().isSet);
+  }
+
+  /** Adds a member to a set, which this map becomes if it does not exist. */
+  public void addMember(Bytes member, Expiration unlessSetHasTtl) {
+    if (!isSet() && !exists()) {
+      head = Optional.of(head().with(true, unlessSetHasTtl));
+    }
+    field(member).set(Bytes.empty(), unlessSetHasTtl);
+    afterDelete();
+  }
+
+  /** Returns when the map expires, or {@link Expiration#NEVER} if it has no TTL. */
+  public Expiration expiration() {
+    return head().expiration.isExplicit() ? head().expiration : Expiration.NEVER;
+  }
+
+  private Head head() {
+    if (head.isEmpty()) {
+      MapHeader stored = reads.header();
+      boolean hasEnded = stored.hasExpired(draft.nowUnixMillis());
+      boolean saysAnything = stored.isSet() || stored.expiration().isExplicit();
+      if (saysAnything && !hasEnded && exists()) {
+        head =
+            Optional.of(
+                new Head(stored.isSet(), stored.expiration(), stored.expiration(), false, false));
+      } else if (saysAnything) {
+        // Fields may outlast the exact time by a moment, and must not get the next map's TTL.
+        boolean clears = stored.ttlChange().isPresent() && !exists();
+        head = Optional.of(new Head(false, Expiration.NEVER, Expiration.NEVER, clears, false));
+      } else {
+        Expiration legacy = stored.rangeVersion().isNone() ? legacyExpiration() : Expiration.NEVER;
+        head = Optional.of(new Head(false, legacy, legacy, false, false));
+      }
+    }
+    return head.orElseThrow();
+  }
+
+  /** A map with a legacy TTL has no field that lives longer, so most maps need no further read. */
+  private Expiration legacyExpiration() {
+    Optional<Expiration> ofField = reads.peekExpiration();
+    if (ofField.map(own -> !own.isExplicit()).orElseGet(reads::isKnownEmpty)) {
+      return Expiration.NEVER;
+    }
+    LegacyTtl notes = reads.legacyTtl();
+    boolean applies =
+        notes.ofMap().isExplicit()
+            && notes.ofMap().unixMillis() > draft.nowUnixMillis()
+            && exists()
+            && reads.peekExpiration().stream().allMatch(own -> own.compareTo(notes.ofMap()) <= 0);
+    return applies ? notes.ofMap() : Expiration.NEVER;
+  }
+
+  /**
+   * Must be called before a field is changed, while it can still be told whether the map exists.
+   */
+  void beforeChange() {
+    Head _ = head();
+    isChanged = true;
+  }
+
+  /** Returns the expiration of a field that is written with {@code wanted}. */
+  Expiration admit(Expiration wanted) {
+    beforeChange();
+    Head own = head();
+    if (own.expiration.isExplicit()) {
+      return own.expiration.isLaterThan(wanted) ? wanted : inherited();
+    }
+    if (own.isSet && wanted.compareTo(own.expiration) > 0) {
+      head = Optional.of(own.with(true, Expiration.ofDefault(wanted.unixSeconds())));
+    }
+    return wanted;
+  }
+
+  /** Returns the expiration of a field that has only the map's. */
+  private Expiration inherited() {
+    Expiration ofMap = head().expiration;
+    return hasRangeTtl() ? Expiration.ofDefault(ofMap.unixSeconds()) : ofMap;
+  }
+
+  private boolean hasRangeTtl() {
+    return head().followsRange || (reads.header().ttlChange().isPresent() && !isCleared());
+  }
+
+  /** Ends the TTL and the type of a map that has lost its last field. */
+  void afterDelete() {
+    Head own = head();
+    if ((own.isSet || own.expiration.isExplicit()) && !exists()) {
+      head =
+          Optional.of(
+              new Head(
+                  false, Expiration.NEVER, own.original, own.isCleared || hasRangeTtl(), false));
+    }
+  }
+
+  /** Lets the whole map expire after {@code ttl}; see {@link #expire(Expiration)}. */
+  public void expire(Duration ttl) {
+    expire(Expiration.ofUnixMillis(draft.expirationAfter(ttl).unixMillis()));
+  }
+
+  /**
+   * Changes the TTL of the whole map, if it exists. That also applies to fields that atomic updates
+   * add later. Only fields that were given an earlier, exact expiration keep their own.
+   *
+   * @param expiration one that is not {@linkplain Expiration#isExplicit explicit} removes the TTL
+   */
+  public void expire(Expiration expiration) {
+    if (expiration.unixMillis() <= draft.nowUnixMillis()) {
+      delete();
+      return;
+    }
+    if (!exists()) {
+      return;
+    }
+    beforeChange();
+    Head old = head();
+    boolean usesRange =
+        !old.isCleared && (hasRangeTtl() || reads.peekHasMoreThan(MAX_REWRITTEN_FIELDS));
+    keepLegacyFieldTtls();
+    List<Bytes> names =
+        usesRange || old.isCleared ? List.copyOf(draft.fieldEdits().keySet()) : smallMapNames();
+    List<Bytes> following =
+        names.stream()
+            .filter(name ->
+                field(name)
+                    .expiration()
+                    .filter(own -> follows(own, old.expiration, expiration))
+                    .isPresent())
+            .toList();
+    head = Optional.of(new Head(old.isSet, expiration, old.original, old.isCleared, usesRange));
+    following.forEach(name -> field(name).expire(expiration));
+  }
+
+  /** Gives them an exact expiration, by which they are recognized without their notes. */
+  private void keepLegacyFieldTtls() {
+    if (reads.header().rangeVersion().isNone() && reads.peekHasWholeSecondTtl()) {
+      Map<Bytes, Expiration> marked = reads.legacyTtl().ofFields();
+      load(marked.keySet());
+      marked.forEach((name, own) -> {
+        if (field(name).expiration().filter(own::equals).isPresent()) {
+          field(name).expire(Expiration.ofUnixMillis(own.unixMillis()));
+        }
+      });
+    }
+  }
+
+  private List<Bytes> smallMapNames() {
+    Set<Bytes> names = new LinkedHashSet<>(reads.leading(MAX_REWRITTEN_FIELDS + 1));
+    names.addAll(draft.fieldEdits().keySet());
+    load(names);
+    return List.copyOf(names);
+  }
+
+  /** Deletes all fields, whatever their number. */
+  public void delete() {
+    boolean usesRange =
+        !isCleared()
+            && (reads.header().ttlChange().isPresent()
+                || reads.peekHasMoreThan(MAX_REWRITTEN_FIELDS));
+    if (!exists()) {
+      return;
+    }
+    beforeChange();
+    Head old = head();
+    if (usesRange || old.isCleared) {
+      draft.dropFieldEdits();
+    } else {
+      for (Bytes name : smallMapNames()) {
+        if (field(name).exists()) {
+          draft.edit(reads.key().field(name), new KeyChange.Delete(false));
+        }
+      }
+    }
+    head =
+        Optional.of(
+            new Head(false, Expiration.NEVER, old.original, usesRange || old.isCleared, false));
+  }
+
+  /** Returns the edit of the header, if this draft has changed the map and the header with it. */
+  Optional<KeyChange.HeaderEdit> headerEdit() {
+    MapHeader stored = reads.header();
+    return head.filter(_ -> isChanged)
+        .filter(own ->
+            own.isCleared
+                || own.followsRange
+                || own.isSet != stored.isSet()
+                || keptExpirationMillis(own.isSet, own.expiration)
+                    != keptExpirationMillis(stored.isSet(), stored.expiration()))
+        .map(own ->
+            new KeyChange.HeaderEdit(
+                own.isSet,
+                own.expiration,
+                own.isCleared,
+                Optional.of(own.original).filter(_ -> own.followsRange)));
+  }
+
+  private static long keptExpirationMillis(boolean isSet, Expiration expiration) {
+    return (isSet || expiration.isExplicit() ? expiration : Expiration.NEVER).unixMillis();
+  }
+}

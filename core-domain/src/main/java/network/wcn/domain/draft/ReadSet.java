@@ -1,0 +1,236 @@
+package network.wcn.domain.draft;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeyCondition;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldOrder;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+
+/**
+ * Answers a draft's questions about the stored key, and notes them. The update's condition covers
+ * exactly these answers, so updates of different fields do not conflict.
+ */
+final class ReadSet {
+  private final LoadedKey loaded;
+  private final KeySnapshot snapshot;
+
+  /** The fields that are known one by one, live or not. */
+  private final Map<Bytes, Optional<LiveRecord>> known = new HashMap<>();
+
+  private final Set<Bytes> usedFields = new LinkedHashSet<>();
+  private long usedNameBytes;
+  private int usedLeading;
+  private boolean usesValues;
+  private boolean usesVersions;
+  private Optional<Wanted> missing = Optional.empty();
+
+  ReadSet(LoadedKey loaded) {
+    this.loaded = loaded;
+    this.snapshot = loaded.snapshot();
+    if (!loaded.selection().probes()) {
+      snapshot.leading().forEach(entry -> known.put(entry.field(), Optional.of(entry.record())));
+    }
+    List<Bytes> fields = loaded.selection().fields();
+    for (int i = 0; i < fields.size(); i++) {
+      known.put(fields.get(i), snapshot.named().get(i + 1));
+    }
+  }
+
+  MapKey key() {
+    return loaded.selection().key();
+  }
+
+  long unixMillis() {
+    return snapshot.unixMillis();
+  }
+
+  MapHeader header() {
+    return snapshot.header();
+  }
+
+  /** Returns what a question has needed beyond what is loaded. */
+  Optional<Wanted> missing() {
+    return missing;
+  }
+
+  private NotLoadedException need(Wanted wanted) {
+    missing = Optional.of(missing.map(wanted::and).orElse(wanted));
+    return new NotLoadedException();
+  }
+
+  void useValues() {
+    if (!loaded.selection().hasValues()) {
+      throw need(Wanted.VALUES);
+    }
+    usesValues = true;
+  }
+
+  void useVersions() {
+    if (loaded.isGuess()) {
+      throw need(Wanted.VERSIONS);
+    }
+    usesVersions = true;
+  }
+
+  LegacyTtl legacyTtl() {
+    return loaded.legacyTtl().orElseThrow(() -> need(Wanted.LEGACY_TTL));
+  }
+
+  Optional<LiveRecord> single() {
+    return snapshot.named().getFirst();
+  }
+
+  /** Asks for all of {@code names} at once, rather than for one after the other. */
+  void require(Collection<Bytes> names) {
+    if (!isWholeMapKnown() && !known.keySet().containsAll(names)) {
+      throw need(Wanted.fields(names));
+    }
+  }
+
+  private boolean isWholeMapKnown() {
+    return snapshot.isWholeMap() && (!loaded.selection().probes() || snapshot.leading().isEmpty());
+  }
+
+  Optional<LiveRecord> field(Bytes name) {
+    require(List.of(name));
+    usedNameBytes += usedFields.add(name) ? name.size() + KeySelection.FIELD_OVERHEAD_BYTES : 0;
+    return known.getOrDefault(name, Optional.empty());
+  }
+
+  /** Returns whether a field has been loaded by name that is live and {@code counts}, using it. */
+  boolean hasNamedField(Predicate<Bytes> counts) {
+    for (Collection<Bytes> names : List.of(usedFields, loaded.selection().fields())) {
+      for (Bytes name : names) {
+        if (known.getOrDefault(name, Optional.empty()).isPresent() && counts.test(name)) {
+          return field(name).isPresent();
+        }
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Returns the expiration of some live field, if one is loaded. The condition does not cover it.
+   */
+  Optional<Expiration> peekExpiration() {
+    return Stream.concat(
+            snapshot.named().stream().skip(1).flatMap(Optional::stream),
+            snapshot.leading().stream().map(MapEntry::record))
+        .findFirst()
+        .map(LiveRecord::expiration);
+  }
+
+  /** Returns whether a leading field has a TTL without a millisecond, as 0.5.0 stored them. */
+  boolean peekHasWholeSecondTtl() {
+    return snapshot.leading().stream()
+        .map(entry -> entry.record().expiration())
+        .anyMatch(own -> own.isExplicit() && !own.isExact());
+  }
+
+  /** Returns whether the map is loaded as empty, without asking for more. */
+  boolean isKnownEmpty() {
+    return snapshot.isWholeMap() && leading(1).isEmpty();
+  }
+
+  /**
+   * Returns whether the map has more than {@code count} fields. The condition does not cover it.
+   */
+  boolean peekHasMoreThan(int count) {
+    requireLeading(count + 1);
+    return snapshot.leading().size() > count;
+  }
+
+  /** Returns the names of the first {@code count} live fields, or of all if there are fewer. */
+  List<Bytes> leading(int count) {
+    requireLeading(count);
+    usedLeading = Math.max(usedLeading, count);
+    return snapshot.leading().stream().limit(count).map(MapEntry::field).toList();
+  }
+
+  private void requireLeading(int count) {
+    if (count > KeySelection.MAX_MAP_FIELDS + 1) {
+      throw KeyTooLargeException.ofFields();
+    }
+    if (snapshot.leading().size() < count && !snapshot.isWholeMap()) {
+      // Some may have expired while they were read, so ask for more than before.
+      int loadedCount = loaded.selection().leadingCount();
+      boolean fewSuffice = Math.max(count - 1, loadedCount) < Wanted.SMALL_MAP.leadingCount();
+      throw need(fewSuffice ? Wanted.SMALL_MAP : Wanted.WHOLE_MAP);
+    }
+  }
+
+  Wanted used() {
+    return new Wanted(usedFields, usesValues, usedLeading > 1 ? usedLeading : 0, false, false);
+  }
+
+  int usedFieldCount() {
+    return usedFields.size();
+  }
+
+  /** Returns {@link KeySelection#sizeBytes} of the condition. */
+  long sizeBytes() {
+    return key().key().size() + Math.max(0, usedNameBytes - KeySelection.FIELD_OVERHEAD_BYTES);
+  }
+
+  /** Returns the condition that all answers are still true. */
+  KeyCondition condition() {
+    KeySelection used =
+        new KeySelection(key(), List.copyOf(usedFields), usesValues, usedLeading, false);
+    List<Optional<LiveRecord>> named = new ArrayList<>(List.of(single()));
+    usedFields.forEach(name -> named.add(known.getOrDefault(name, Optional.empty())));
+    List<MapEntry> leading = snapshot.leading().stream().limit(usedLeading).toList();
+    return KeyCondition.of(
+        used,
+        new KeySnapshot(unixMillis(), header(), named, leading, leading.size() < usedLeading),
+        usesVersions);
+  }
+
+  /** Returns the key after {@code change}, as a guess for the next update. */
+  LoadedKey after(KeySelection used, KeyChange change, MapHeader header) {
+    boolean isWhole = isWholeMapKnown();
+    NavigableMap<Bytes, Optional<LiveRecord>> fields = new TreeMap<>(FieldOrder.INSTANCE);
+    if (isWhole) {
+      fields.putAll(known);
+    }
+    for (int i = 0; i < used.fields().size(); i++) {
+      Bytes name = used.fields().get(i);
+      fields.put(
+          name,
+          RecordDraft.edited(
+              known.getOrDefault(name, Optional.empty()), change.named().get(i + 1)));
+    }
+    List<Optional<LiveRecord>> named = new ArrayList<>();
+    named.add(RecordDraft.edited(single(), change.named().getFirst()));
+    List<MapEntry> leading = new ArrayList<>();
+    if (isWhole) {
+      fields.forEach(
+          (name, record) -> record.ifPresent(own -> leading.add(new MapEntry(name, own))));
+    } else {
+      named.addAll(fields.values());
+    }
+    List<Bytes> names = isWhole ? List.of() : List.copyOf(fields.keySet());
+    return new LoadedKey(
+        new KeySelection(key(), names, loaded.selection().hasValues(), 0, false),
+        new KeySnapshot(unixMillis(), header, named, leading, isWhole),
+        loaded.legacyTtl().map(_ -> LegacyTtl.NONE),
+        /* isGuess= */ true);
+  }
+}

@@ -1,0 +1,27 @@
+package network.wcn.domain.draft;
+
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.RecordKey;
+
+/**
+ * Converts between the values that a program sees and those that are stored, as encryption does.
+ */
+public interface ValueCodec {
+  /** Stores values as they are. */
+  ValueCodec PLAIN =
+      new ValueCodec() {
+        @Override
+        public Bytes seal(RecordKey key, Bytes value) {
+          return value;
+        }
+
+        @Override
+        public Bytes open(RecordKey key, Bytes stored) {
+          return stored;
+        }
+      };
+
+  Bytes seal(RecordKey key, Bytes value);
+
+  Bytes open(RecordKey key, Bytes stored);
+}

@@ -1,0 +1,88 @@
+package network.wcn.domain.draft;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.MapKey;
+
+/**
+ * What has to be read of a key for a function on its draft. It grows with each attempt that needed
+ * more.
+ *
+ * @param leadingCount how many fields from the start of the map
+ * @param versions whether the key must be read, because a guess has no versions
+ * @param legacyTtl whether to also look for a TTL that an earlier release has stored
+ */
+public record Wanted(
+    Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean legacyTtl) {
+  /** Only whether the single record and the map exist, and when they expire. */
+  public static final Wanted NOTHING = new Wanted(Set.of(), false, 0, false, false);
+
+  /** The single record's value, and those of all other selected records. */
+  public static final Wanted VALUES = new Wanted(Set.of(), true, 0, false, false);
+
+  /** The names of all fields, if the map is small enough to be deleted field by field. */
+  public static final Wanted SMALL_MAP = leading(MapDraft.MAX_REWRITTEN_FIELDS + 1);
+
+  /** The names of all fields. */
+  public static final Wanted WHOLE_MAP = leading(KeySelection.MAX_MAP_FIELDS + 1);
+
+  static final Wanted VERSIONS = new Wanted(Set.of(), false, 0, true, false);
+  static final Wanted LEGACY_TTL = new Wanted(Set.of(), false, 0, false, true);
+
+  public Wanted {
+    fields = Collections.unmodifiableSet(new LinkedHashSet<>(fields));
+  }
+
+  public static Wanted fields(Collection<Bytes> names) {
+    return new Wanted(new LinkedHashSet<>(names), false, 0, false, false);
+  }
+
+  /** Returns the first {@code count} fields. */
+  public static Wanted leading(int count) {
+    return new Wanted(Set.of(), false, count, false, false);
+  }
+
+  /** Returns what satisfies all of {@code each}. */
+  public static Wanted allOf(List<Wanted> each) {
+    Set<Bytes> fields = new LinkedHashSet<>();
+    boolean values = false;
+    int leadingCount = 0;
+    boolean versions = false;
+    boolean legacyTtl = false;
+    for (Wanted one : each) {
+      fields.addAll(one.fields);
+      values |= one.values;
+      leadingCount = Math.max(leadingCount, one.leadingCount);
+      versions |= one.versions;
+      legacyTtl |= one.legacyTtl;
+    }
+    return new Wanted(fields, values, leadingCount, versions, legacyTtl);
+  }
+
+  public Wanted andFields(Set<Bytes> names) {
+    return fields.isEmpty()
+        ? new Wanted(names, values, leadingCount, versions, legacyTtl)
+        : and(fields(names));
+  }
+
+  public Wanted and(Wanted other) {
+    return allOf(List.of(this, other));
+  }
+
+  /**
+   * Returns the read of this.
+   *
+   * @throws KeyTooLargeException if it names too many fields
+   */
+  public KeySelection selectionOf(MapKey key) {
+    if (fields.size() > KeySelection.MAX_NAMED_FIELDS) {
+      throw KeyTooLargeException.ofFields();
+    }
+    return new KeySelection(key, List.copyOf(fields), values, leadingCount, /* probes= */ true);
+  }
+}

@@ -1,0 +1,87 @@
+package network.wcn.domain.operation;
+
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
+
+/**
+ * What an atomic update writes to one key. The coordinator chooses the versions.
+ *
+ * @param named one for each of {@link KeySelection#named}; empty where nothing is written
+ */
+public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header) {
+  /** A write to one record. */
+  public sealed interface Edit {}
+
+  public record Put(Bytes value, Expiration expiration) implements Edit {}
+
+  /** Changes the expiration of a live record. */
+  public record Expire(Expiration expiration) implements Edit {}
+
+  /**
+   * Deletes a record.
+   *
+   * @param cancelsFailedWrites whether the tombstone is dated late enough to also replace plain
+   *     writes that have failed, and could still take effect
+   */
+  public record Delete(boolean cancelsFailedWrites) implements Edit {}
+
+  /**
+   * Replaces the map's header. Its range writes are ordered before the edits of named fields.
+   *
+   * @param clearsFields whether all fields are deleted
+   * @param replacedExpiration present if all fields follow the change from this to {@code
+   *     expiration}
+   */
+  public record HeaderEdit(
+      boolean isSet,
+      Expiration expiration,
+      boolean clearsFields,
+      Optional<Expiration> replacedExpiration) {}
+
+  public KeyChange {
+    named = List.copyOf(named);
+  }
+
+  /** Returns the change that writes nothing. */
+  public static KeyChange none(KeySelection selection) {
+    return new KeyChange(
+        Collections.nCopies(1 + selection.fields().size(), Optional.empty()), Optional.empty());
+  }
+
+  public boolean isEmpty() {
+    return header.isEmpty() && named.stream().allMatch(Optional::isEmpty);
+  }
+
+  /** Returns the size of the values. */
+  public long sizeBytes() {
+    long size = 0;
+    for (Optional<Edit> edit : named) {
+      size += edit.orElse(null) instanceof Put put ? put.value.size() : 0;
+    }
+    return size;
+  }
+
+  /** Returns the latest expiration that a record gets, if any gets one. */
+  public Optional<Expiration> latestExpiration() {
+    Stream<Expiration> ofRecords =
+        named.stream()
+            .flatMap(Optional::stream)
+            .flatMap(edit ->
+                switch (edit) {
+                  case Put put -> Stream.of(put.expiration);
+                  case Expire change -> Stream.of(change.expiration);
+                  case Delete _ -> Stream.empty();
+                });
+    Optional<Expiration> ofHeader =
+        header
+            .filter(edit ->
+                edit.isSet || edit.expiration.isExplicit() || edit.replacedExpiration.isPresent())
+            .map(HeaderEdit::expiration);
+    return Stream.concat(ofRecords, ofHeader.stream()).max(Comparator.naturalOrder());
+  }
+}

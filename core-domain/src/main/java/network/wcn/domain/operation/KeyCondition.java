@@ -1,0 +1,46 @@
+package network.wcn.domain.operation;
+
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+
+/**
+ * What a key has to be for an atomic update to be applied.
+ *
+ * @param selection what the update has read, including all that it writes; without a probe
+ * @param fingerprint the expected {@link KeySnapshot#fingerprint}
+ * @param includesVersions whether a record that was rewritten with the same content fails it
+ * @param unixMillis the time that the update has assumed. The condition must hold both then and
+ *     when it is decided, so an update never overlooks that a record has expired
+ */
+public record KeyCondition(
+    KeySelection selection, long fingerprint, boolean includesVersions, long unixMillis) {
+  public KeyCondition {
+    if (selection.probes()) {
+      throw new IllegalArgumentException("a condition cannot depend on a probe");
+    }
+  }
+
+  /** Returns the condition that the key is as in {@code seen}, which has whole values. */
+  public static KeyCondition of(
+      KeySelection selection, KeySnapshot seen, boolean includesVersions) {
+    long fingerprint =
+        seen.fingerprint(
+            selection.hasValues() ? KeySnapshot::digestOf : _ -> Bytes.empty(), includesVersions);
+    return new KeyCondition(selection, fingerprint, includesVersions, seen.unixMillis());
+  }
+
+  /**
+   * Returns whether this holds at {@code nowUnixMillis}.
+   *
+   * @param digests has the digests of the values, and all records that were live at either time
+   */
+  public boolean holdsFor(KeySnapshot digests, long nowUnixMillis) {
+    return matches(digests.at(unixMillis))
+        && matches(digests.at(Math.max(unixMillis, nowUnixMillis)));
+  }
+
+  private boolean matches(KeySnapshot digests) {
+    UnaryOperator<Bytes> compared = digest -> selection.hasValues() ? digest : Bytes.empty();
+    return digests.fingerprint(compared, includesVersions) == fingerprint;
+  }
+}

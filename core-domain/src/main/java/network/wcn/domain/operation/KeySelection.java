@@ -1,0 +1,75 @@
+package network.wcn.domain.operation;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.Checks;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+
+/**
+ * The records of one key that an atomic read or update looks at. The single record and the map's
+ * header are always among them.
+ *
+ * @param fields those that are selected by name, each once
+ * @param hasValues whether values are wanted, or only which records exist and when they expire
+ * @param leadingCount how many live fields are selected from the start of the map
+ * @param probes whether to look for the first live field if no other is selected and live. A probe
+ *     gives up among many deleted fields, and returns no value
+ */
+public record KeySelection(
+    MapKey key, List<Bytes> fields, boolean hasValues, int leadingCount, boolean probes) {
+  /** The size of the largest map that can be read as a whole in one atomic step. */
+  public static final int MAX_MAP_FIELDS = 1_024;
+
+  /** The most fields that can be named: all of such a map, and as many new ones. */
+  public static final int MAX_NAMED_FIELDS = 2 * MAX_MAP_FIELDS;
+
+  /** What messages and logs need for each field, besides its name and value. */
+  public static final int FIELD_OVERHEAD_BYTES = 48;
+
+  public KeySelection {
+    fields = List.copyOf(fields);
+    Checks.range("the number of named fields", fields.size(), MAX_NAMED_FIELDS);
+    Checks.range("the number of leading fields", leadingCount, MAX_MAP_FIELDS + 1);
+    probes = probes && leadingCount == 0;
+  }
+
+  /** Selects no field and no value. */
+  public static KeySelection of(MapKey key) {
+    return new KeySelection(key, List.of(), false, 0, false);
+  }
+
+  /** Returns the single record with this key. */
+  public RecordKey single() {
+    return new RecordKey.Single(key.namespace(), key.key());
+  }
+
+  /** Returns the records that are selected by name: the single one, and then the fields. */
+  public List<RecordKey> named() {
+    List<RecordKey> named = new ArrayList<>(1 + fields.size());
+    named.add(single());
+    fields.forEach(field -> named.add(key.field(field)));
+    return named;
+  }
+
+  /** Returns whether fields may be selected that have not been named. */
+  public boolean scans() {
+    return leadingCount > 0 || probes;
+  }
+
+  public KeySelection withValues(boolean wanted) {
+    return new KeySelection(key, fields, wanted, leadingCount, probes);
+  }
+
+  /**
+   * Returns the size of the key and the names. A single name may be as large as in a plain read.
+   */
+  public long sizeBytes() {
+    long size = key.key().size() + Math.max(0L, fields.size() - 1) * FIELD_OVERHEAD_BYTES;
+    for (Bytes field : fields) {
+      size += field.size();
+    }
+    return size;
+  }
+}

@@ -1,0 +1,87 @@
+package network.wcn.domain.operation;
+
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.MapHeader;
+
+/**
+ * The live records of a {@link KeySelection} at one moment. Values that were not asked for are
+ * empty.
+ *
+ * @param unixMillis that moment, by the replicas' clocks
+ * @param named one for each of {@link KeySelection#named}
+ * @param leading the first live fields of the map, in order
+ * @param isWholeMap whether the map has no live field besides {@code leading}
+ */
+public record KeySnapshot(
+    long unixMillis,
+    MapHeader header,
+    List<Optional<LiveRecord>> named,
+    List<MapEntry> leading,
+    boolean isWholeMap) {
+  public KeySnapshot {
+    named = List.copyOf(named);
+    leading = List.copyOf(leading);
+  }
+
+  /** Returns what stands for a value where it is only compared or measured: hash and size. */
+  public static Bytes digestOf(Bytes value) {
+    long hash = Hashing.xxh3_64().hashBytesToLong(value.unsafeArray());
+    return Bytes.wrap(
+        ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(hash).putInt(value.size()).array());
+  }
+
+  /** Returns the size of the value that has this {@linkplain #digestOf digest}. */
+  public static int sizeOf(Bytes digest) {
+    return ByteBuffer.wrap(digest.unsafeArray()).getInt(Long.BYTES);
+  }
+
+  /** Returns this snapshot at a later time, if nothing is written until then. */
+  public KeySnapshot at(long laterUnixMillis) {
+    List<Optional<LiveRecord>> left = new ArrayList<>(named.size());
+    left.add(named.getFirst().filter(single -> single.expiration().unixMillis() > laterUnixMillis));
+    for (Optional<LiveRecord> field : named.subList(1, named.size())) {
+      left.add(field.filter(record -> header.isFieldLive(record.expiration(), laterUnixMillis)));
+    }
+    boolean isHeaderGone = header.hasExpired(laterUnixMillis) && header.rangeVersion().isNone();
+    return new KeySnapshot(
+        laterUnixMillis,
+        isHeaderGone ? MapHeader.NONE : header,
+        left,
+        leading.stream()
+            .filter(entry -> header.isFieldLive(entry.record().expiration(), laterUnixMillis))
+            .toList(),
+        isWholeMap);
+  }
+
+  /**
+   * Returns a hash of everything that an update may have based its changes on. An update is applied
+   * only if the key still has the fingerprint that it expects.
+   *
+   * @param digestOf returns the digest of a value, or nothing if values do not count
+   */
+  public long fingerprint(UnaryOperator<Bytes> digestOf, boolean includesVersions) {
+    HashStream64 hash =
+        Hashing.xxh3_64()
+            .hashStream()
+            .putBoolean(header.isSet())
+            .putLong(header.expiration().unixMillis())
+            .putBoolean(header.hasExpired(unixMillis))
+            .putBoolean(header.ttlChange().isPresent());
+    for (Optional<LiveRecord> each : named) {
+      hash.putBoolean(each.isPresent());
+      each.ifPresent(record ->
+          hash.putLong(record.expiration().unixMillis())
+              .putLong(includesVersions ? record.version().micros() : 0)
+              .putByteArray(digestOf.apply(record.value()).unsafeArray()));
+    }
+    leading.forEach(entry -> hash.putByteArray(entry.field().unsafeArray()));
+    return hash.putBoolean(isWholeMap).getAsLong();
+  }
+}

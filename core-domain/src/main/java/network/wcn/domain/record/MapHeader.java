@@ -1,0 +1,206 @@
+package network.wcn.domain.record;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+
+/**
+ * What applies to a map as a whole: whether it is a set, its TTL, and the last delete and TTL
+ * change that addressed all of its fields. It is stored as an ordinary record in the map's shard. A
+ * map that needs none of this has no header.
+ *
+ * <p>The two <em>range writes</em> stand for one plain write to each field. Replicas apply them
+ * when they {@linkplain MapHeaderReader read} a field, and later store the result. Both are merges,
+ * so it does not matter when or how often a replica does that.
+ *
+ * @param expiration of the map; it has a TTL if this is {@linkplain Expiration#isExplicit
+ *     explicit}. For a set without a TTL, this is when its last member expires
+ * @param clearedAt fields up to this version are deleted; {@link RecordVersion#NONE} for none
+ * @see "docs/internals/atomic-keys.md#large-maps"
+ */
+public record MapHeader(
+    boolean isSet, Expiration expiration, RecordVersion clearedAt, Optional<TtlChange> ttlChange) {
+  /** Stands for a map without a header. */
+  public static final MapHeader NONE = new MapHeader(false, Expiration.NEVER);
+
+  /** How long a range write is kept. Replicas normally store its result within a minute. */
+  private static final long RANGE_WRITE_SECONDS = TimeToLive.MAX.toSeconds();
+
+  private static final byte FORMAT = 1;
+  private static final int SET_FLAG = 1;
+  private static final int TTL_CHANGE_FLAG = 2;
+  private static final int EXPIRATION_BYTES = Long.BYTES + Short.BYTES;
+  private static final int FIXED_BYTES = 2 + EXPIRATION_BYTES + Long.BYTES;
+  private static final int TTL_CHANGE_BYTES = 2 * (EXPIRATION_BYTES + Long.BYTES);
+
+  /**
+   * A TTL change of all fields that have no earlier TTL of their own. Several may follow each other
+   * before a replica has stored the first, so it also describes the expirations that fields may
+   * still have.
+   *
+   * @param target what the fields get. It is marked as a default TTL, by which the next change
+   *     recognizes them
+   * @param since the first of the changes in a row. What had expired by then stays expired
+   * @param original the map's expiration before that first change
+   */
+  public record TtlChange(
+      RecordVersion version, Expiration target, RecordVersion since, Expiration original) {
+    boolean appliesTo(RecordHeader field) {
+      if (field.kind() != PayloadKind.VALUE || !version.isAfter(field.version())) {
+        return false;
+      }
+      Expiration own = field.expiration();
+      if (own.isExact()) {
+        return own.unixMillis() == original.unixMillis() || own.compareTo(target) > 0;
+      }
+      boolean hasFollowed = own.isDefault() || since.isAfter(field.version());
+      return !own.isPast((hasFollowed ? since : version).unixSeconds());
+    }
+  }
+
+  /** Makes a header without range writes. */
+  public MapHeader(boolean isSet, Expiration expiration) {
+    this(isSet, expiration, RecordVersion.NONE, Optional.empty());
+  }
+
+  /** Returns where the header of {@code map} is stored. */
+  public static RecordKey keyOf(MapKey map) {
+    return new RecordKey.Field(Namespace.OF_MAP_HEADERS, map.key(), map.namespace().toBytes());
+  }
+
+  /** Returns the map whose header is stored at {@code key}, if that is such a key. */
+  public static Optional<MapKey> mapOf(RecordKey key) {
+    return key instanceof RecordKey.Field header
+            && header.namespace().equals(Namespace.OF_MAP_HEADERS)
+            && header.field().size() == Namespace.SIZE_BYTES
+        ? Optional.of(new MapKey(Namespace.fromBytes(header.field()), header.key()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the header in a stored record, even if that has expired: after a long downtime, its
+   * range writes may not be stored yet.
+   */
+  public static MapHeader of(Optional<StoredRecord> stored) {
+    return stored.flatMap(record -> decode(record.payload())).orElse(NONE);
+  }
+
+  /** Returns whether the map has a TTL, and that has ended. */
+  public boolean hasExpired(long nowUnixMillis) {
+    return expiration.isExplicit() && expiration.unixMillis() <= nowUnixMillis;
+  }
+
+  /**
+   * Returns whether a field with this expiration is live. The fields of a large map have the map's
+   * expiration only to the second.
+   */
+  public boolean isFieldLive(Expiration ofField, long nowUnixMillis) {
+    return ofField.unixMillis() > nowUnixMillis
+        && !(hasExpired(nowUnixMillis) && ofField.equals(expiration));
+  }
+
+  /** Returns the version of the latest range write, or {@link RecordVersion#NONE}. */
+  public RecordVersion rangeVersion() {
+    return ttlChange
+        .map(TtlChange::version)
+        .filter(own -> own.isAfter(clearedAt))
+        .orElse(clearedAt);
+  }
+
+  /** Returns the plain write for which the range writes stand, if they change {@code field}. */
+  public Optional<StoredRecord> writeFor(RecordHeader field) {
+    if (!field.payloadVersion().isAfter(clearedAt)) {
+      return field.isLive(clearedAt.unixSeconds())
+          ? Optional.of(StoredRecord.tombstone(clearedAt))
+          : Optional.empty();
+    }
+    return ttlChange
+        .filter(change -> change.appliesTo(field))
+        .map(change -> StoredRecord.bareExpiration(change.target, change.version));
+  }
+
+  /** Returns {@code field} after the range writes. */
+  public StoredRecord appliedTo(StoredRecord field) {
+    return writeFor(field.header()).map(field::merge).orElse(field);
+  }
+
+  /**
+   * Returns a field that is read by its name. In a cleared map even an absent one has a tombstone,
+   * so that a compare-and-set chooses a version above it.
+   */
+  public Optional<StoredRecord> appliedTo(Optional<StoredRecord> field) {
+    Optional<StoredRecord> shown = field.map(this::appliedTo);
+    if (clearedAt.isNone()) {
+      return shown;
+    }
+    StoredRecord tombstone = StoredRecord.tombstone(clearedAt);
+    return Optional.of(shown.map(tombstone::merge).orElse(tombstone));
+  }
+
+  /** Returns the record that stores this header, or a tombstone if it says nothing. */
+  public StoredRecord toRecord(RecordVersion version) {
+    long neededSeconds =
+        Math.max(
+            isSet || expiration.isExplicit() ? expiration.unixSeconds() : 0,
+            rangeVersion().isNone() ? 0 : rangeVersion().unixSeconds() + RANGE_WRITE_SECONDS);
+    return neededSeconds == 0
+        ? StoredRecord.tombstone(version)
+        : StoredRecord.value(encode(), new Expiration(neededSeconds), version);
+  }
+
+  /** Returns this header without range writes that all replicas have long since stored. */
+  public MapHeader withoutOldRangeWrites(long nowUnixSeconds) {
+    return rangeVersion().unixSeconds() + RANGE_WRITE_SECONDS > nowUnixSeconds
+            || (expiration.isExplicit() && ttlChange.isPresent())
+        ? this
+        : new MapHeader(isSet, expiration);
+  }
+
+  /** Returns the stored form. */
+  public Bytes encode() {
+    ByteBuffer out =
+        ByteBuffer.allocate(FIXED_BYTES + (ttlChange.isPresent() ? TTL_CHANGE_BYTES : 0))
+            .put(FORMAT)
+            .put((byte) ((isSet ? SET_FLAG : 0) | (ttlChange.isPresent() ? TTL_CHANGE_FLAG : 0)));
+    put(out, expiration);
+    out.putLong(clearedAt.micros());
+    ttlChange.ifPresent(change -> {
+      put(out.putLong(change.version.micros()), change.target);
+      put(out.putLong(change.since.micros()), change.original);
+    });
+    return Bytes.wrap(out.array());
+  }
+
+  private static void put(ByteBuffer out, Expiration expiration) {
+    out.putLong(expiration.unixSeconds()).putShort((short) expiration.detail());
+  }
+
+  /** Returns the header, unless {@code form} is damaged or has a later format. */
+  public static Optional<MapHeader> decode(Bytes form) {
+    if (form.size() < FIXED_BYTES || form.at(0) != FORMAT) {
+      return Optional.empty();
+    }
+    ByteBuffer in = ByteBuffer.wrap(form.unsafeArray()).position(1);
+    int flags = in.get();
+    boolean hasChange = (flags & TTL_CHANGE_FLAG) != 0;
+    if (form.size() != FIXED_BYTES + (hasChange ? TTL_CHANGE_BYTES : 0)) {
+      return Optional.empty();
+    }
+    Expiration expiration = expiration(in);
+    RecordVersion clearedAt = version(in);
+    Optional<TtlChange> change =
+        hasChange
+            ? Optional.of(new TtlChange(version(in), expiration(in), version(in), expiration(in)))
+            : Optional.empty();
+    return Optional.of(new MapHeader((flags & SET_FLAG) != 0, expiration, clearedAt, change));
+  }
+
+  private static Expiration expiration(ByteBuffer in) {
+    return new Expiration(in.getLong()).withDetail(in.getShort());
+  }
+
+  private static RecordVersion version(ByteBuffer in) {
+    return new RecordVersion(in.getLong());
+  }
+}

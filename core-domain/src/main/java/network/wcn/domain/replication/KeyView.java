@@ -1,0 +1,120 @@
+package network.wcn.domain.replication;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * The records of a {@link KeySelection} as a replica, or a quorum of replicas, holds them. Named
+ * records count in whole seconds, so that the replicas' clocks do not make them differ.
+ *
+ * @param header the stored {@link MapHeader}, whose range writes have been applied to the fields
+ * @param named one for each of {@link KeySelection#named}, dead or alive. Only live ones have a
+ *     payload
+ * @param leading the first live fields
+ * @param extensionsHash covers the fields that were passed because only their expiration is live.
+ *     Another replica may have their values
+ */
+public record KeyView(
+    Optional<StoredRecord> header,
+    List<Optional<StoredRecord>> named,
+    List<MapEntry> leading,
+    End end,
+    long extensionsHash) {
+  /** Why the scan for leading fields has ended. */
+  public enum End {
+    /** It has found as many as were wanted, which may be none. */
+    ENOUGH,
+    /** The map has no further live field. */
+    END_OF_MAP,
+    /** It has passed too many dead fields. */
+    GAVE_UP
+  }
+
+  public KeyView {
+    named = List.copyOf(named);
+    leading = List.copyOf(leading);
+  }
+
+  /** Returns a record as a view has it at the given second. */
+  public static Optional<StoredRecord> normalized(
+      Optional<StoredRecord> stored, long unixSeconds, UnaryOperator<Bytes> shownValue) {
+    return stored
+        .filter(record -> record.header().isRemembered(unixSeconds))
+        .map(record ->
+            record.isLive(unixSeconds)
+                ? new StoredRecord(record.header(), shownValue.apply(record.payload()))
+                : new StoredRecord(
+                    record.header().withoutExpiredPayload(unixSeconds), Bytes.empty()));
+  }
+
+  /** Returns this view of {@code selection} with digests in place of its values. */
+  public KeyView digest(KeySelection selection) {
+    if (!selection.hasValues()) {
+      return this;
+    }
+    return new KeyView(
+        header,
+        named.stream().map(record -> record.map(KeyView::digestOf)).toList(),
+        selection.probes() ? leading : leading.stream().map(KeyView::digestOf).toList(),
+        end,
+        extensionsHash);
+  }
+
+  private static StoredRecord digestOf(StoredRecord record) {
+    return record.header().kind() == PayloadKind.VALUE
+        ? new StoredRecord(record.header(), KeySnapshot.digestOf(record.payload()))
+        : record;
+  }
+
+  private static MapEntry digestOf(MapEntry entry) {
+    LiveRecord record = entry.record();
+    return new MapEntry(
+        entry.field(),
+        new LiveRecord(
+            KeySnapshot.digestOf(record.value()), record.expiration(), record.version()));
+  }
+
+  /** Returns whether the scan has the same result in {@code other}. */
+  public boolean hasLeadingOf(KeyView other) {
+    return leading.equals(other.leading)
+        && end == other.end
+        && extensionsHash == other.extensionsHash;
+  }
+
+  /** Returns whether this view has all that {@code selection} needs. */
+  public boolean covers(KeySelection selection) {
+    return named.size() == 1 + selection.fields().size()
+        && (end != End.GAVE_UP || selection.probes());
+  }
+
+  /** Returns the records that are live at the view's second; see {@link KeySnapshot#at}. */
+  public KeySnapshot snapshot(long unixSeconds) {
+    return new KeySnapshot(
+        unixSeconds * 1_000,
+        MapHeader.of(header),
+        named.stream().map(each -> each.flatMap(own -> LiveRecord.of(own, unixSeconds))).toList(),
+        leading,
+        end == End.END_OF_MAP);
+  }
+
+  /** Returns about how many bytes a response with this view has, beyond the usual. */
+  public long sizeBytes() {
+    long size = Math.max(0L, named.size() + leading.size() - 3) * KeySelection.FIELD_OVERHEAD_BYTES;
+    for (Optional<StoredRecord> record : named) {
+      size += record.map(own -> own.payload().size()).orElse(0);
+    }
+    for (MapEntry entry : leading) {
+      size += entry.field().size() + entry.record().value().size();
+    }
+    return size;
+  }
+}

@@ -1,0 +1,301 @@
+package network.wcn.domain.replication.coordination;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.LogStatus;
+import network.wcn.domain.replication.ReplicaMetadata.OfKey;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.ReplicaTime;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.ReadPlan;
+
+/**
+ * Coordinates an atomic read of a key. It answers after one round, without writing, if a quorum
+ * shows the same records and no update can be half visible in them. Otherwise it asks again, since
+ * a commit is usually just arriving. In the end it reads under a ballot, which completes any open
+ * update.
+ *
+ * @see "docs/internals/atomic-keys.md#reads"
+ */
+final class KeyReadCoordination extends Coordination {
+  private static final int MAX_ROUNDS = 3;
+
+  /** About the time by which replicas differ in syncing the same commit. */
+  private static final Duration FIRST_PAUSE = Duration.ofMillis(2);
+
+  /** The backoff of ballots derives from the hedge delay, which a read of all replicas lacks. */
+  private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(20);
+
+  /** A proposer gives up long before that. */
+  private static final long PENDING_SECONDS = 10;
+
+  /** {@code digest} is what replies are compared by. */
+  private record Reply(OfKey metadata, KeyView digest, boolean hasValues) {}
+
+  private final Operation.ReadKey read;
+  private final KeySelection selection;
+  private final NestedCoordinations nested;
+  private final Map<Integer, Detail> asked = new HashMap<>();
+  private final Map<Integer, Reply> replies = new LinkedHashMap<>();
+  private final Set<Integer> failed = new HashSet<>();
+  private Failures failures;
+  private int rounds;
+  private int round;
+  private int retryWake = -1;
+  private boolean hasHandedOver;
+
+  KeyReadCoordination(Operation.ReadKey read, CoordinationContext context) {
+    super(context);
+    this.read = read;
+    this.selection = read.selection();
+    this.nested = new NestedCoordinations(calls);
+    this.failures = new Failures(context.quorum().replicas().size());
+  }
+
+  @Override
+  void askFirst() {
+    beginRound();
+    ReadPlan plan = context.plan();
+    for (int replica : plan.order().subList(0, plan.first())) {
+      ask(replica, asked.isEmpty() ? Detail.FULL : Detail.DIGEST);
+    }
+    if (!context.quorum().isReachedBy(asked.keySet())) {
+      askOthers();
+    } else if (asked.size() < context.quorum().replicas().size()) {
+      calls.wakeAfter(round, plan.hedgeDelay());
+    }
+  }
+
+  private void beginRound() {
+    rounds++;
+    round = calls.newRound();
+    retryWake = -1;
+    asked.clear();
+    replies.clear();
+    failed.clear();
+    failures = new Failures(context.quorum().replicas().size());
+  }
+
+  private void ask(int replica, Detail detail) {
+    if (asked.putIfAbsent(replica, detail) == null) {
+      calls.ask(
+          replica,
+          Purpose.QUERY,
+          round,
+          new ReplicaRequest.ReadKey(selection, detail, context.nowUnixSeconds()));
+    }
+  }
+
+  private void askOthers() {
+    context.quorum().replicas().forEach(replica -> ask(replica, Detail.FULL));
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (nested.onReply(call, reply)
+        || calls.isAnswered()
+        || hasHandedOver
+        || call.round() != round) {
+      return;
+    }
+    if (reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata))
+        && metadata.orElse(null) instanceof OfKey ofKey) {
+      boolean isFull = asked.get(call.replica()) == Detail.FULL;
+      boolean needsDigest = isFull && context.quorum().replicas().size() > 1;
+      KeyView digest = needsDigest ? ofKey.view().digest(selection) : ofKey.view();
+      replies.put(call.replica(), new Reply(ofKey, digest, isFull || !selection.hasValues()));
+      if (answersWith(digest)) {
+        return;
+      }
+    } else if (reply.isRefused(Refusal.Kind.KEY_TOO_LARGE)) {
+      refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
+      return;
+    } else {
+      if (!context.isStillEmpty(call.replica(), reply)) {
+        failed.add(call.replica());
+        failures.add(reply);
+      }
+      askOthers();
+    }
+    proceedWithoutAnswer();
+  }
+
+  private boolean answersWith(KeyView digest) {
+    Map<Integer, Reply> agreeing = new LinkedHashMap<>(replies);
+    agreeing.values().removeIf(reply -> !reply.digest.equals(digest));
+    Optional<Reply> full = agreeing.values().stream().filter(Reply::hasValues).findFirst();
+    if (full.isEmpty()
+        || !digest.covers(selection)
+        || !context.quorum().isReachedBy(agreeing.keySet())
+        || !showsNoHalfUpdate(agreeing)) {
+      return false;
+    }
+    // An update goes by the latest clock of its quorum, so it never revives what is gone here.
+    long now =
+        agreeing.values().stream()
+            .mapToLong(
+                each -> ReplicaTime.of(each.metadata.clockUnixMillis(), context.nowUnixSeconds()))
+            .min()
+            .orElseThrow();
+    if (agreeing.values().stream().anyMatch(KeyReadCoordination::isPending)
+        && hasJustExpired(digest, now)) {
+      return false;
+    }
+    KeyView view = full.get().metadata.view();
+    calls.answer(
+        StorageResponse.of(new Answer.Snapshot(view.snapshot(context.nowUnixSeconds()).at(now))));
+    return true;
+  }
+
+  /**
+   * Only the latest log can be uncommitted. Its writes must be invisible, or else be stored on a
+   * whole quorum, so that no later read misses any of them.
+   */
+  private boolean showsNoHalfUpdate(Map<Integer, Reply> agreeing) {
+    RecordVersion latest =
+        agreeing.values().stream()
+            .map(reply -> reply.metadata.log().accepted())
+            .max(Comparator.naturalOrder())
+            .orElseThrow();
+    Set<Integer> holders = new HashSet<>();
+    boolean isVisible = false;
+    for (Map.Entry<Integer, Reply> each : agreeing.entrySet()) {
+      LogStatus log = each.getValue().metadata.log();
+      if (log.accepted().equals(latest)) {
+        isVisible |= log.holds() == LogStatus.Holds.SOME;
+        if (log.holds() == LogStatus.Holds.ALL && !latest.isNone()) {
+          isVisible = true;
+          holders.add(each.getKey());
+        }
+      }
+    }
+    return !isVisible || context.quorum().isReachedBy(holders);
+  }
+
+  /** A pending update may have seen a record alive, and extend its TTL. */
+  private static boolean isPending(Reply reply) {
+    LogStatus log = reply.metadata.log();
+    return log.hasOpenBallot() || log.holds() == LogStatus.Holds.NONE;
+  }
+
+  private static boolean hasJustExpired(KeyView view, long nowUnixMillis) {
+    Stream<Expiration> ofNamed =
+        Stream.concat(view.header().stream(), view.named().stream().flatMap(Optional::stream))
+            .map(record -> record.header().expiration());
+    Stream<Expiration> ofLeading =
+        view.leading().stream().map(entry -> entry.record().expiration());
+    return Stream.of(ofNamed, ofLeading, Stream.of(MapHeader.of(view.header()).expiration()))
+        .flatMap(Function.identity())
+        .mapToLong(expiration -> nowUnixMillis - expiration.unixMillis())
+        .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < PENDING_SECONDS * 1_000);
+  }
+
+  private void proceedWithoutAnswer() {
+    Set<Integer> possible = new HashSet<>(context.quorum().replicas());
+    possible.removeAll(failed);
+    if (!context.quorum().isReachedBy(possible)) {
+      refuse(failures.refusal());
+      return;
+    }
+    Set<Integer> heard = new HashSet<>(asked.keySet());
+    heard.retainAll(possible);
+    heard.removeAll(calls.awaited(round));
+    if (retryWake < 0 && context.quorum().isReachedBy(heard)) {
+      askOthers();
+      retryWake = calls.newRound();
+      calls.wakeAfter(retryWake, FIRST_PAUSE.multipliedBy(rounds));
+    }
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    if (calls.isAnswered() || nested.wakeUp(wake) || hasHandedOver) {
+      return;
+    }
+    if (wake == round) {
+      askOthers();
+    } else if (wake == retryWake) {
+      retry();
+    }
+  }
+
+  private void retry() {
+    boolean needsLongScan =
+        replies.values().stream().anyMatch(each -> !each.digest.covers(selection));
+    if (rounds < MAX_ROUNDS && !needsLongScan) {
+      beginRound();
+      askOthers();
+    } else {
+      readUnderBallot();
+    }
+  }
+
+  private void readUnderBallot() {
+    hasHandedOver = true;
+    long clockMillis =
+        replies.values().stream()
+            .mapToLong(reply -> reply.metadata.clockUnixMillis())
+            .findFirst()
+            .orElse(0);
+    long now = ReplicaTime.of(clockMillis, context.nowUnixSeconds());
+    RecordVersion promised =
+        LogStatus.highestPromise(replies.values().stream().map(r -> r.metadata.log()).toList());
+    ReadPlan plan = context.plan();
+    Duration hedgeDelay = Collections.max(List.of(plan.hedgeDelay(), MIN_HEDGE_DELAY));
+    nested.begin(
+        KeyCoordination.reading(
+            read,
+            now,
+            Collections.max(List.of(promised, new RecordVersion(now * 1_000))),
+            clockMillis ^ selection.fields().hashCode(),
+            context.withPlan(new ReadPlan(plan.order(), plan.first(), hedgeDelay))),
+        response -> {
+          if (response instanceof StorageResponse.Refused(Refusal refusal)
+              && refusal.kind() == Refusal.Kind.DISK_FULL) {
+            readWithoutBallot(now);
+          } else {
+            calls.answer(response);
+          }
+        });
+  }
+
+  /** Disks that cannot even store a promise take no updates either, and must still be readable. */
+  private void readWithoutBallot(long nowUnixMillis) {
+    long second = nowUnixMillis / 1_000;
+    new KeyViewMerge(selection, Detail.FULL, nowUnixMillis, context, nested, this::refuse)
+        .begin(
+            Map.of(),
+            Set.of(),
+            view ->
+                calls.answer(
+                    StorageResponse.of(
+                        new Answer.Snapshot(view.snapshot(second).at(nowUnixMillis)))));
+  }
+
+  @Override
+  void refuse(Refusal refusal) {
+    super.refuse(refusal);
+    nested.stop(refusal);
+  }
+}

@@ -1,0 +1,236 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.ReplicaMetadata.Vote;
+import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.RequestLimits;
+import network.wcn.domain.replication.reads.ExactExpiry;
+
+/**
+ * Makes one {@link KeyView} from those of a quorum. What they agree on is taken as it is. The rest
+ * is read as a plain read would, with its repairs and its rules for old values. Used once.
+ */
+final class KeyViewMerge {
+  /** Each read may bring a large value from every replica. */
+  private static final int MAX_PARALLEL_READS = 32;
+
+  private final KeySelection selection;
+  private final Detail detail;
+  private final long viewUnixMillis;
+  private final long viewSecond;
+  private final CoordinationContext earlier;
+  private final NestedCoordinations nested;
+  private final Consumer<Refusal> whenRefused;
+
+  private final Deque<Runnable> reads = new ArrayDeque<>();
+  private final List<Optional<StoredRecord>> named = new ArrayList<>();
+  private final List<MapEntry> leading = new ArrayList<>();
+  private Optional<StoredRecord> header = Optional.empty();
+  private KeyView.End end = KeyView.End.ENOUGH;
+  private int running;
+  private long readBytes;
+  private Consumer<KeyView> whenMerged = _ -> {};
+
+  /** {@code detail} says how the replicas have shown values, which the result follows. */
+  KeyViewMerge(
+      KeySelection selection,
+      Detail detail,
+      long viewUnixMillis,
+      CoordinationContext context,
+      NestedCoordinations nested,
+      Consumer<Refusal> whenRefused) {
+    this.selection = selection;
+    this.detail = detail;
+    this.viewUnixMillis = viewUnixMillis;
+    this.viewSecond = viewUnixMillis / 1_000;
+    // Then replicas ignore their own clocks, by which one read could see a map expire halfway.
+    this.earlier =
+        context.at(
+            Math.min(viewSecond, context.nowUnixSeconds()) - ExactExpiry.IGNORED_FROM_SECONDS);
+    this.nested = nested;
+    this.whenRefused = whenRefused;
+  }
+
+  /**
+   * @param views by replica; empty where one could not send its view
+   * @param changed records that may have been written since the views were read
+   */
+  void begin(
+      Map<Integer, Optional<KeyView>> views, Set<RecordKey> changed, Consumer<KeyView> then) {
+    whenMerged = then;
+    List<RecordKey> keys = selection.named();
+    Map<Integer, KeyView> known = new LinkedHashMap<>();
+    views.forEach((replica, view) ->
+        view.filter(own -> own.named().size() == keys.size())
+            .ifPresent(own -> known.put(replica, own)));
+    boolean areAllKnown = !known.isEmpty() && known.size() == views.size();
+    merge(
+        MapHeader.keyOf(selection.key()),
+        known,
+        areAllKnown,
+        KeyView::header,
+        found -> {
+          header = found;
+          mergeLeading(known.values(), areAllKnown);
+        });
+    for (int i = 0; i < keys.size(); i++) {
+      int index = i;
+      named.add(Optional.empty());
+      merge(
+          keys.get(i),
+          known,
+          areAllKnown && !changed.contains(keys.get(i)),
+          view -> view.named().get(index),
+          found -> named.set(index, found));
+    }
+    proceed();
+  }
+
+  private void merge(
+      RecordKey key,
+      Map<Integer, KeyView> views,
+      boolean areCurrent,
+      Function<KeyView, Optional<StoredRecord>> part,
+      Consumer<Optional<StoredRecord>> result) {
+    List<Optional<StoredRecord>> distinct = views.values().stream().map(part).distinct().toList();
+    if (areCurrent && distinct.size() == 1) {
+      result.accept(distinct.getFirst());
+      return;
+    }
+    Map<Integer, Vote> votes = new LinkedHashMap<>();
+    views.forEach((replica, view) ->
+        votes.put(replica, new Vote(RecordVersion.NONE, true, Optional.empty(), part.apply(view))));
+    UnaryOperator<Bytes> shown =
+        MapHeader.mapOf(key).isPresent() ? UnaryOperator.identity() : this::shown;
+    reads.add(() ->
+        run(
+            new StoredRecordCoordination(
+                key,
+                votes,
+                earlier,
+                found -> result.accept(KeyView.normalized(found, viewSecond, shown))),
+            _ -> {}));
+  }
+
+  private Bytes shown(Bytes value) {
+    if (!selection.hasValues()) {
+      return Bytes.empty();
+    }
+    readBytes += detail == Detail.FULL ? value.size() : 0;
+    return detail == Detail.FULL ? value : KeySnapshot.digestOf(value);
+  }
+
+  private void mergeLeading(Collection<KeyView> views, boolean areAllKnown) {
+    Optional<KeyView> agreed =
+        views.stream()
+            .findFirst()
+            .filter(first ->
+                areAllKnown
+                    && first.covers(selection)
+                    && views.stream().allMatch(first::hasLeadingOf));
+    if (agreed.isPresent()) {
+      leading.addAll(agreed.get().leading());
+      end = agreed.get().end();
+    } else if (selection.scans()) {
+      reads.add(() -> readPage(Optional.empty()));
+    }
+  }
+
+  private void readPage(Optional<Bytes> after) {
+    int wanted = Math.max(1, selection.leadingCount());
+    Operation.HScan scan = new Operation.HScan(selection.key(), wanted - leading.size(), after);
+    run(
+        Coordination.of(scan, earlier),
+        answer -> {
+          MapPage page = ((Answer.Page) answer).page();
+          page.entries().forEach(this::addLeading);
+          if (leading.size() < wanted && page.hasNext() && !page.entries().isEmpty()) {
+            reads.add(() -> readPage(Optional.of(page.entries().getLast().field())));
+          } else {
+            end = leading.size() < wanted ? KeyView.End.END_OF_MAP : KeyView.End.ENOUGH;
+          }
+        });
+  }
+
+  private void addLeading(MapEntry entry) {
+    LiveRecord record = entry.record();
+    if (MapHeader.of(header).isFieldLive(record.expiration(), viewUnixMillis)) {
+      Bytes value =
+          detail == Detail.FULL && !selection.probes() ? shown(record.value()) : Bytes.empty();
+      leading.add(
+          new MapEntry(
+              entry.field(), new LiveRecord(value, record.expiration(), record.version())));
+    }
+  }
+
+  private void run(Coordination read, Consumer<Answer> whenAnswered) {
+    running++;
+    nested.begin(
+        read,
+        response -> {
+          running--;
+          switch (response) {
+            case StorageResponse.Refused(Refusal refusal) -> whenRefused.accept(refusal);
+            case StorageResponse.Succeeded(Answer answer, _) -> {
+              whenAnswered.accept(answer);
+              proceed();
+            }
+          }
+        });
+  }
+
+  private void proceed() {
+    if (readBytes > RequestLimits.MAX_RECORD_BYTES) {
+      whenRefused.accept(Refusal.Kind.KEY_TOO_LARGE.refusal());
+      return;
+    }
+    while (running < MAX_PARALLEL_READS && !reads.isEmpty()) {
+      reads.remove().run();
+    }
+    if (running == 0) {
+      finish();
+    }
+  }
+
+  /** The replicas that have answered for a field may all lack the header. */
+  private void finish() {
+    MapHeader ofMap = MapHeader.of(header);
+    for (int i = 1; i < named.size(); i++) {
+      named.set(
+          i,
+          KeyView.normalized(ofMap.appliedTo(named.get(i)), viewSecond, UnaryOperator.identity()));
+    }
+    KeyView view = new KeyView(header, named, leading, end, 0);
+    if (view.sizeBytes() > RequestLimits.MAX_RECORD_BYTES) {
+      whenRefused.accept(Refusal.Kind.KEY_TOO_LARGE.refusal());
+    } else {
+      whenMerged.accept(view);
+    }
+  }
+}

@@ -1,0 +1,143 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+
+/**
+ * Wraps a plain read of a field or a map, so that all replicas that it counts have applied the same
+ * range writes. Otherwise a replica that has missed a clear could show a field that the others have
+ * never had, and so have no tombstone for.
+ *
+ * <p>Replicas append the {@link MapHeader} that they have applied. One that lacks the newest is
+ * sent that header and asked again. If it has already been counted, the read starts over. Nearly
+ * all maps have no range writes, and then this only passes calls on.
+ */
+final class MapHeaderAgreement extends Coordination {
+  /** A map whose TTL changes all the time must still be read. */
+  private static final int MAX_RESTARTS = 3;
+
+  /** A call of {@code read}; {@code isRepeated} once the replica has been sent the header. */
+  private record Call(Coordination read, CoordinatorEffect.Ask ask, boolean isRepeated) {}
+
+  private record Timer(Coordination read, int wake) {}
+
+  private final MapKey map;
+  private final Supplier<Coordination> reads;
+
+  /** The index is the round by which this coordination knows a call. */
+  private final List<Call> made = new ArrayList<>();
+
+  private final List<Timer> timers = new ArrayList<>(1);
+  private Coordination current;
+  private Optional<StoredRecord> newest = Optional.empty();
+  private boolean hasCountedReply;
+  private int restarts;
+
+  MapHeaderAgreement(MapKey map, CoordinationContext context, Supplier<Coordination> reads) {
+    super(context);
+    this.map = map;
+    this.reads = reads;
+    this.current = reads.get();
+  }
+
+  @Override
+  boolean comparesMapHeaders() {
+    return true;
+  }
+
+  @Override
+  void askFirst() {
+    passOn(current, current.begin());
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending pending, ReplicaReply reply) {
+    Call call = made.get(pending.round());
+    if (pending.purpose() == Purpose.REPAIR) {
+      if (reply.isDone()) {
+        send(new Call(call.read, call.ask, /* isRepeated= */ true));
+      } else {
+        deliver(call, new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN));
+      }
+    } else if (isCompared(call, reply)) {
+      compare(call, pending, reply);
+    } else {
+      deliver(call, reply);
+    }
+  }
+
+  private boolean isCompared(Call call, ReplicaReply reply) {
+    return call.read.equals(current)
+        && !calls.isAnswered()
+        && call.ask.request() instanceof ReplicaRequest.Read
+        && reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(_, var metadata))
+        && metadata.isPresent();
+  }
+
+  private void compare(Call call, PendingCalls.Pending pending, ReplicaReply reply) {
+    Optional<StoredRecord> own = reply.mapHeader();
+    int order = MapHeader.of(own).rangeVersion().compareTo(MapHeader.of(newest).rangeVersion());
+    if (order < 0 && !call.isRepeated) {
+      calls.repair(pending.replica(), pending.round(), MapHeader.keyOf(map), newest.orElseThrow());
+      return;
+    }
+    newest = order > 0 ? own : newest;
+    if (order > 0 && hasCountedReply && restarts++ < MAX_RESTARTS) {
+      current.refuse(Refusal.internal("the read has started over"));
+      current = reads.get();
+      hasCountedReply = false;
+      passOn(current, current.begin());
+    } else {
+      hasCountedReply = true;
+    }
+    deliver(call, reply);
+  }
+
+  private void deliver(Call call, ReplicaReply reply) {
+    passOn(call.read, call.read.onReply(call.ask.call(), reply));
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    Timer timer = timers.get(wake);
+    passOn(timer.read, timer.read.onWake(timer.wake));
+  }
+
+  private void passOn(Coordination read, List<CoordinatorEffect> effects) {
+    for (CoordinatorEffect effect : effects) {
+      switch (effect) {
+        case CoordinatorEffect.Ask ask -> send(new Call(read, ask, /* isRepeated= */ false));
+        case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
+          calls.wakeAfter(timers.size(), delay);
+          timers.add(new Timer(read, wake));
+        }
+        case CoordinatorEffect.Answer(var response) -> {
+          if (read.equals(current)) {
+            calls.answer(response);
+          }
+        }
+      }
+    }
+  }
+
+  private void send(Call call) {
+    calls.ask(call.ask.replica(), Purpose.QUERY, made.size(), call.ask.request());
+    made.add(call);
+  }
+
+  @Override
+  void refuse(Refusal refusal) {
+    super.refuse(refusal);
+    current.refuse(refusal);
+  }
+}

@@ -1,0 +1,397 @@
+package network.wcn.domain.replication.coordination;
+
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.IntConsumer;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.quorum.ReadPlan;
+
+/**
+ * The role of a CASPaxos proposer, whatever its log is about. Subclasses decide what to propose.
+ *
+ * <p>It collects promises from a quorum, lets the subclass examine them, and has a quorum accept
+ * the proposal. Writes that a quorum lacks are then committed. When a higher ballot interferes, the
+ * proposer backs off and starts again. It also waits while another client has the {@link Turn}. If
+ * there is only one replica, that is first asked to run all steps itself.
+ *
+ * <pre>
+ *  (Delegating) ─▶ Preparing ─▶ (Examining) ─▶ Accepting ─▶ (Committing) ─▶ answer
+ *                    ▲   │ outbid, or not its turn  │ outbid
+ *                    │   ▼                          │
+ *                   Waiting ◀───────────────────────┘
+ * </pre>
+ *
+ * <p>Replicas with full disks promise, but refuse to accept a new value. Others may have accepted
+ * it, and a later proposer could then choose it. So the proposer withdraws the request before it
+ * reports the failure: with a higher ballot, it has a quorum accept a log without the request.
+ *
+ * <pre>
+ *  Accepting ─▶ PreparingWithdrawal ─▶ AcceptingWithdrawal ─▶ "the disk is full"
+ * </pre>
+ *
+ * @see "docs/internals/compare-and-set.md"
+ */
+abstract sealed class Proposer extends Coordination
+    permits ConditionalCoordination, KeyCoordination {
+  /** After this many ballots the request fails, and the client tries another node. */
+  private static final int MAX_BALLOTS = 24;
+
+  /** How many times the backoff may double. */
+  private static final int MAX_DOUBLINGS = 6;
+
+  /** About how many ballots fit into the time after which a replica counts as slow. */
+  private static final int BALLOTS_PER_HEDGE_DELAY = 8;
+
+  /** Few, because each prepare request can disturb the client whose turn it is. */
+  private static final int CHECKS_PER_TURN = 5;
+
+  private static final int WAKE_RETRY = -1;
+
+  private sealed interface State {}
+
+  private record Waiting() implements State {}
+
+  private record Delegating() implements State {}
+
+  private record Preparing(BallotRound votes) implements State {}
+
+  /** A quorum has promised, and the subclass makes further calls. */
+  private record Examining(
+      BiConsumer<PendingCalls.Pending, ReplicaReply> onReply, IntConsumer onWake)
+      implements State {}
+
+  private record Accepting(BallotRound votes, Runnable whenChosen) implements State {}
+
+  private record Committing(int round, Runnable whenStored, Set<Integer> holders, Set<Integer> full)
+      implements State {}
+
+  /** Only the promises of replicas that have not accepted the request count. */
+  private record PreparingWithdrawal(BallotRound votes) implements State {}
+
+  private record AcceptingWithdrawal(BallotRound votes) implements State {}
+
+  final NestedCoordinations nested;
+
+  private final long jitterSeed;
+  private Duration waitedForTurn = Duration.ZERO;
+  private State state = new Waiting();
+  private RecordVersion ballot;
+  private int ballots;
+  private int pauses;
+  private boolean hasJustPaused = true;
+  private boolean hasProposed;
+
+  /** Whether the only replica may still decide the request itself. No ballot prevents that. */
+  private boolean mayBeDecidedLocally;
+
+  /** The replicas that had no room for the proposal. If there are any, it is being withdrawn. */
+  private Set<Integer> fullReplicas = Set.of();
+
+  Proposer(CoordinationContext context, RecordVersion firstBallot, long jitterSeed) {
+    super(context);
+    this.nested = new NestedCoordinations(calls);
+    this.ballot = firstBallot;
+    this.jitterSeed = jitterSeed;
+  }
+
+  /** Returns the request with which an only replica decides by itself, if it can. */
+  abstract Optional<ReplicaRequest> localRequest();
+
+  abstract ReplicaRequest prepareRequest();
+
+  /** Goes on with {@link #propose}, {@link #waitsForTurn} or {@link #refuse}, now or later. */
+  abstract void onPromised(BallotRound promises);
+
+  /** Returns whether a client's request is decided, whose outcome can be unknown. */
+  abstract boolean isForClient();
+
+  /** Returns whether a proposal for which a majority has no room is withdrawn. */
+  abstract boolean withdraws();
+
+  /** Returns whether an acceptor's state shows that it has not accepted the request. */
+  abstract boolean lacksRequest(Optional<StoredRecord> accepted);
+
+  /** Returns the request to accept the log in an acceptor's state as it is. */
+  abstract ReplicaRequest acceptUnchanged(Optional<StoredRecord> accepted);
+
+  /** Returns the current ballot, before any rounding that the log requires. */
+  RecordVersion ballot() {
+    return ballot;
+  }
+
+  @Override
+  final void askFirst() {
+    Optional<ReplicaRequest> local =
+        context.quorum().replicas().size() > 1 ? Optional.empty() : localRequest();
+    if (local.isEmpty()) {
+      prepare();
+      return;
+    }
+    state = new Delegating();
+    mayBeDecidedLocally = true;
+    calls.askAll(context.quorum().replicas(), Purpose.QUERY, calls.newRound(), local.get());
+  }
+
+  private void onDelegated(ReplicaReply reply) {
+    if (reply
+        instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Decided decided, _))) {
+      calls.answer(StorageResponse.of(decided));
+      return;
+    }
+    if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
+      mayBeDecidedLocally = false;
+      refuse(Refusal.diskFull());
+      return;
+    }
+    mayBeDecidedLocally =
+        switch (reply) {
+          case ReplicaReply.Failed(var reason) -> reason != ReplicaReply.Reason.UNREACHABLE;
+          case ReplicaReply.Answered(StorageResponse.Refused(var refusal)) ->
+              refusal.kind() != Refusal.Kind.DECLINED;
+          case ReplicaReply.Answered _ -> false;
+        };
+    prepare();
+  }
+
+  private void prepare() {
+    if (++ballots > MAX_BALLOTS) {
+      refuse(
+          Refusal.internal("too many concurrent conditional writes to this record; retry later"));
+      return;
+    }
+    if (!fullReplicas.isEmpty()) {
+      prepareWithdrawal();
+      return;
+    }
+    ReadPlan plan = context.plan();
+    state = new Preparing(askForVotes(prepareRequest(), plan.order().subList(0, plan.first())));
+  }
+
+  private BallotRound askForVotes(ReplicaRequest step, Collection<Integer> first) {
+    BallotRound votes = new BallotRound(calls, step);
+    votes.begin(first);
+    return votes;
+  }
+
+  @Override
+  final void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (nested.onReply(call, reply) || calls.isAnswered()) {
+      return;
+    }
+    switch (state) {
+      case Delegating _ -> onDelegated(reply);
+      case Preparing(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          onPromised(votes);
+        }
+      }
+      case Examining examining -> examining.onReply.accept(call, reply);
+      case Accepting(BallotRound votes, Runnable whenChosen) -> {
+        if (isGranted(votes, call, reply)) {
+          whenChosen.run();
+        }
+      }
+      case PreparingWithdrawal(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          proposeWithdrawal(votes);
+        }
+      }
+      case AcceptingWithdrawal(BallotRound votes) -> {
+        if (isGranted(votes, call, reply)) {
+          hasProposed = false;
+          refuse(Refusal.diskFull());
+        }
+      }
+      case Committing committing when committing.round == call.round() ->
+          onCommitted(committing, call.replica(), reply);
+      case Committing _, Waiting _ -> {}
+    }
+  }
+
+  /** Counts a vote, and returns whether a quorum has granted the ballot. */
+  private boolean isGranted(BallotRound votes, PendingCalls.Pending call, ReplicaReply reply) {
+    if (call.round() == votes.round()) {
+      switch (votes.onReply(call.replica(), reply)) {
+        case BallotRound.Result.Granted _ -> {
+          return true;
+        }
+        case BallotRound.Result.Outbid(RecordVersion higher) -> retryAbove(higher);
+        case BallotRound.Result.Failed(Refusal refusal) -> onRoundFailed(votes, refusal);
+        case BallotRound.Result.Open _ -> {}
+      }
+    }
+    return false;
+  }
+
+  private void onRoundFailed(BallotRound votes, Refusal refusal) {
+    if (state instanceof Accepting && withdraws() && !votes.fullReplicas().isEmpty()) {
+      fullReplicas = votes.fullReplicas();
+      prepareAgain();
+    } else {
+      refuse(fullReplicas.isEmpty() ? refusal : Refusal.diskFull());
+    }
+  }
+
+  /** Asks the full replicas first, because the others may have accepted values of rivals too. */
+  private void prepareWithdrawal() {
+    BallotRound votes =
+        new BallotRound(calls, prepareRequest(), vote -> lacksRequest(vote.accepted()));
+    state = new PreparingWithdrawal(votes);
+    votes.begin(fullReplicas);
+  }
+
+  /** Proposes the highest log unchanged. Once it is chosen, no log of a lower ballot can be. */
+  private void proposeWithdrawal(BallotRound promises) {
+    state =
+        new AcceptingWithdrawal(
+            askForVotes(acceptUnchanged(promises.highestAccepted()), promises.granted().keySet()));
+  }
+
+  /** Passes replies and timers to the subclass until it goes on. */
+  final void examine(BiConsumer<PendingCalls.Pending, ReplicaReply> onReply, IntConsumer onWake) {
+    state = new Examining(onReply, onWake);
+  }
+
+  /**
+   * Runs {@code settlements} of other logs that cover the same records, and then {@code then}.
+   *
+   * @see "docs/internals/atomic-keys.md#beside-compare-and-set"
+   */
+  final void settle(List<Coordination> settlements, Runnable then) {
+    examine((_, _) -> {}, _ -> {});
+    Set<Coordination> open = new HashSet<>(settlements);
+    if (open.isEmpty()) {
+      then.run();
+    }
+    for (Coordination settlement : settlements) {
+      nested.begin(
+          settlement,
+          response -> {
+            open.remove(settlement);
+            if (response instanceof StorageResponse.Refused(Refusal refusal)) {
+              refuse(refusal);
+            } else if (open.isEmpty()) {
+              then.run();
+            }
+          });
+    }
+  }
+
+  /** Returns whether the request has to wait for {@code delay} in all, and starts over if so. */
+  final boolean waitsForTurn(Duration delay) {
+    if (delay.compareTo(waitedForTurn) <= 0) {
+      return false;
+    }
+    Duration pause = delay.dividedBy(CHECKS_PER_TURN);
+    waitedForTurn = waitedForTurn.plus(pause);
+    retryAbove(ballot(), pause);
+    return true;
+  }
+
+  /** Asks the replicas to accept a log, beginning with {@code first}. */
+  final void propose(ReplicaRequest accept, Collection<Integer> first, Runnable whenChosen) {
+    hasProposed = isForClient();
+    state = new Accepting(askForVotes(accept, first), whenChosen);
+  }
+
+  /** Sends the writes of a chosen log to all replicas, and goes on once a quorum has them. */
+  final void commit(ReplicaRequest writes, Runnable whenStored) {
+    int round = calls.newRound();
+    state = new Committing(round, whenStored, new HashSet<>(), new HashSet<>(0));
+    calls.askAll(context.quorum().replicas(), Purpose.QUERY, round, writes);
+  }
+
+  private void onCommitted(Committing committing, int replica, ReplicaReply reply) {
+    if (reply.isDone() || reply.equals(new ReplicaReply.Answered(ReplicaMessages.COMMITTED))) {
+      committing.holders.add(replica);
+    } else if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
+      committing.full.add(replica);
+    }
+    if (context.quorum().isReachedBy(committing.holders)) {
+      committing.whenStored.run();
+    } else if (calls.outstanding(Purpose.QUERY, committing.round) == 0) {
+      refuse(
+          committing.full.isEmpty()
+              ? Refusal.network("the record could not be written to a majority of its replicas")
+              : Refusal.diskFull());
+    }
+  }
+
+  /** Starts over at once, with the next ballot. */
+  final void prepareAgain() {
+    retryAbove(ballot(), Duration.ZERO);
+  }
+
+  /**
+   * Retries with a higher ballot. If the ballot was merely stale, the retry is immediate. Otherwise
+   * a competing proposer gets time to finish. Ballots are timestamps, so the pause is added to the
+   * new ballot.
+   */
+  private void retryAbove(RecordVersion higher) {
+    boolean wasOutOfDate = hasJustPaused && state instanceof Preparing;
+    retryAbove(higher, wasOutOfDate ? Duration.ZERO : nextPause());
+  }
+
+  private void retryAbove(RecordVersion higher, Duration pause) {
+    hasJustPaused = pause.isPositive();
+    ballot = new RecordVersion(higher.micros() + 1 + pause.toNanos() / 1_000);
+    if (pause.isZero()) {
+      prepare();
+    } else {
+      state = new Waiting();
+      calls.wakeAfter(WAKE_RETRY, pause);
+    }
+  }
+
+  /** Returns a backoff with jitter, which is derived from the request's random ID. */
+  private Duration nextPause() {
+    long shortestNanos =
+        Math.max(1, context.plan().hedgeDelay().toNanos() / BALLOTS_PER_HEDGE_DELAY);
+    long drawn = Hashing.xxh3_64().hashLongLongToLong(jitterSeed, ballot.micros());
+    return Duration.ofNanos(
+        shortestNanos + Math.floorMod(drawn, shortestNanos << Math.min(pauses++, MAX_DOUBLINGS)));
+  }
+
+  @Override
+  final void wakeUp(int wake) {
+    if (calls.isAnswered() || nested.wakeUp(wake)) {
+      return;
+    }
+    switch (state) {
+      case Waiting _ when wake == WAKE_RETRY -> prepare();
+      case Preparing(BallotRound votes) when wake == votes.round() -> votes.askAll();
+      case Accepting accepting when wake == accepting.votes.round() -> accepting.votes.askAll();
+      case PreparingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
+      case AcceptingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
+      case Examining examining -> examining.onWake.accept(wake);
+      case Waiting _,
+          Delegating _,
+          Preparing _,
+          Accepting _,
+          PreparingWithdrawal _,
+          AcceptingWithdrawal _,
+          Committing _ -> {}
+    }
+  }
+
+  @Override
+  final void refuse(Refusal refusal) {
+    super.refuse(hasProposed || mayBeDecidedLocally ? refusal.withUnknownOutcome() : refusal);
+    nested.stop(refusal);
+  }
+}

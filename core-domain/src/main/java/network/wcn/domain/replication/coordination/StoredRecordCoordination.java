@@ -1,0 +1,55 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.wcn.domain.InvariantException;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata.Vote;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
+
+/** Reads one record with its whole header, dead or alive, as a step of another coordination. */
+final class StoredRecordCoordination extends Coordination {
+  private final ReferenceReplies inexact;
+  private final MergedRecordRead read;
+
+  /**
+   * @param votes what some replicas have already shown of the record
+   * @param whenRead gets the record just before this answers
+   */
+  StoredRecordCoordination(
+      RecordKey key,
+      Map<Integer, Vote> votes,
+      CoordinationContext context,
+      Consumer<Optional<StoredRecord>> whenRead) {
+    super(context);
+    this.inexact = new ReferenceReplies(votes);
+    this.read =
+        new MergedRecordRead(
+            key,
+            calls,
+            record -> {
+              whenRead.accept(inexact.withHiddenDeletes(record, context.nowUnixSeconds()));
+              calls.answer(StorageResponse.of(Answer.Done.INSTANCE));
+            },
+            this::refuse);
+  }
+
+  @Override
+  void askFirst() {
+    read.begin();
+  }
+
+  @Override
+  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    read.onReply(call, inexact.check(call.replica(), reply));
+  }
+
+  @Override
+  void wakeUp(int wake) {
+    throw new InvariantException("a merged read sets no timer");
+  }
+}

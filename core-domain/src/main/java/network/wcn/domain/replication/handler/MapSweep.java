@@ -1,0 +1,105 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Stores the result of a {@link MapHeader}'s range writes in the map's fields, a page at a time.
+ * Readers already see that result. But GC looks at each record alone, so it needs the result in
+ * order to free a cleared map, and to keep one whose TTL was extended.
+ *
+ * <p>A database lists the maps that it has to sweep in a map of its own. The entry is stored in the
+ * same batch as the header, so no restart loses it.
+ *
+ * @param version of the range write for which the map is listed
+ * @param after the last field that has been swept
+ */
+public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after) {
+  private static final MapKey LIST = new MapKey(Namespace.OF_NODES, Bytes.utf8("maps to sweep"));
+  private static final int PAGE_FIELDS = 512;
+  private static final int PAGE_BYTES = 4 << 20;
+
+  /** What to merge for one page, and how to go on once that is stored. */
+  public record Page(Map<RecordKey, StoredRecord> writes, Optional<MapSweep> next) {}
+
+  /** Returns the sweep that has to be listed when {@code incoming} is stored at {@code key}. */
+  public static Optional<MapSweep> neededFor(RecordKey key, StoredRecord incoming) {
+    return MapHeader.mapOf(key)
+        .map(map ->
+            new MapSweep(map, MapHeader.of(Optional.of(incoming)).rangeVersion(), Optional.empty()))
+        .filter(sweep -> !sweep.version.isNone());
+  }
+
+  /** Returns the sweeps that are listed in a database. */
+  public static List<MapSweep> listedIn(RecordReader records) {
+    List<MapSweep> listed = new ArrayList<>();
+    records.visitMap(
+        LIST,
+        Optional.empty(),
+        (name, header, _, _) -> {
+          if (header.kind() == PayloadKind.VALUE && name.size() >= Namespace.SIZE_BYTES) {
+            Namespace namespace = Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES));
+            MapKey map = new MapKey(namespace, name.slice(Namespace.SIZE_BYTES, name.size()));
+            listed.add(new MapSweep(map, header.version(), Optional.empty()));
+          }
+          return true;
+        });
+    return listed;
+  }
+
+  /** Returns where this sweep is listed. */
+  public RecordKey entryKey() {
+    return LIST.field(map.namespace().toBytes().concat(map.key()));
+  }
+
+  /** Returns the record that lists this sweep. */
+  public StoredRecord entry() {
+    return StoredRecord.value(Bytes.empty(), Expiration.NEVER, version);
+  }
+
+  /** Returns what deletes the entry after the last page, unless a later range write has come. */
+  public StoredRecord endOfEntry() {
+    return StoredRecord.tombstone(version);
+  }
+
+  /** Returns the writes for the next fields. */
+  public Page nextPage(RecordReader records) {
+    MapHeader header = MapHeader.of(records.read(MapHeader.keyOf(map)));
+    Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
+    PageEnd end = new PageEnd();
+    records.visitMap(
+        map,
+        after,
+        (field, own, size, _) -> {
+          header.writeFor(own).ifPresent(write -> writes.put(map.field(field), write));
+          return end.pass(field, size);
+        });
+    return new Page(writes, end.last.map(field -> new MapSweep(map, version, Optional.of(field))));
+  }
+
+  /** Finds the field at which a page is full. A TTL change makes the engine rewrite the value. */
+  private static final class PageEnd {
+    private int fields;
+    private long bytes;
+    private Optional<Bytes> last = Optional.empty();
+
+    boolean pass(Bytes field, int valueBytes) {
+      bytes += field.size() + valueBytes;
+      last = ++fields == PAGE_FIELDS || bytes >= PAGE_BYTES ? Optional.of(field) : last;
+      return last.isEmpty();
+    }
+  }
+}

@@ -1,0 +1,292 @@
+package network.wcn.domain.replication.coordination;
+
+import static network.wcn.domain.replication.coordination.VotingReplicas.NOW;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.ValueCodec;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Answer.Decided.Outcome;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.ops.DiskBudget;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.ReplicaRequest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs atomic reads and updates of a key on five replicas, and interrupts them at chosen steps. */
+class KeyCoordinationTest {
+  private static final MapKey KEY = new MapKey(Namespace.SHARED, Bytes.utf8("key"));
+  private static final Bytes A = Bytes.utf8("a");
+  private static final Bytes B = Bytes.utf8("b");
+  private static final Wanted EVERYTHING = Wanted.WHOLE_MAP.and(Wanted.VALUES);
+  private static final Expiration LATER = new Expiration(NOW + 600);
+
+  private final VotingReplicas replicas = new VotingReplicas();
+  private long sequence;
+
+  KeyCoordinationTest() {
+    replicas.view = ViewFixture.finalized();
+  }
+
+  private KeyDraft read(Wanted wanted) {
+    KeySelection selection = wanted.selectionOf(KEY);
+    Answer.Snapshot answer = (Answer.Snapshot) replicas.answerOf(new Operation.ReadKey(selection));
+    return new KeyDraft(
+        new LoadedKey(selection, answer.snapshot(), Optional.of(LegacyTtl.NONE), false),
+        ValueCodec.PLAIN,
+        TimeToLive.MAX);
+  }
+
+  private String content() {
+    MapDraft map = read(EVERYTHING).map();
+    return map.names().stream()
+        .map(name -> name.toUtf8() + "=" + map.field(name).value().orElseThrow().toUtf8())
+        .collect(Collectors.joining(" "));
+  }
+
+  private Operation.UpdateKey update(long client, Consumer<MapDraft> change) {
+    KeyDraft draft = read(EVERYTHING);
+    change.accept(draft.map());
+    RecordVersion time = new RecordVersion(NOW * 1_000_000 + ++sequence);
+    KeyDraft.Result result = draft.result();
+    return new Operation.UpdateKey(
+        result.condition(),
+        result.change(),
+        new UpdateId(client, sequence, time),
+        new Turn(time, 0));
+  }
+
+  private Operation.UpdateKey setBoth(long client, String value) {
+    return update(
+        client,
+        map -> List.of(A, B).forEach(name -> map.field(name).set(Bytes.utf8(value), LATER)));
+  }
+
+  private Outcome outcomeOf(Operation operation) {
+    return ((Answer.Decided) replicas.answerOf(operation)).outcome();
+  }
+
+  /** Runs an update whose requests of one kind reach only some replicas. */
+  private void interrupt(Operation operation, Class<?> step, Integer... reached) {
+    replicas.isLost =
+        ask -> step.isInstance(ask.request()) && !List.of(reached).contains(ask.replica());
+    assertTrue(replicas.refusalOf(operation).hasUnknownOutcome());
+    replicas.stop();
+  }
+
+  @Test
+  void aReadOfReplicasThatAgreeAsksAMajorityOnceAndWritesNothing() {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    replicas.calls = 0;
+
+    assertEquals("a=1 b=1", content());
+    assertEquals(3, replicas.calls);
+  }
+
+  @Test
+  void aReadCompletesAnUpdateOfWhichAPlainReadHasSpreadOneField() {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    interrupt(setBoth(1, "2"), ReplicaRequest.CommitKey.class, 4);
+    RecordKey spread = KEY.field(A);
+    replicas.store(spread, Objects.requireNonNull(replicas.stores.get(4).get(spread)), 0, 1, 2, 3);
+
+    replicas.stop(4);
+    assertEquals("a=2 b=2", content());
+  }
+
+  @Test
+  void aRetryFindsItsOutcomeAfterAnotherClientHasCompletedAndReplacedIt() {
+    Operation first = setBoth(1, "1");
+    Operation rival = setBoth(2, "2");
+    interrupt(first, ReplicaRequest.CommitKey.class);
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(rival));
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(2, "2")));
+    assertEquals(Outcome.APPLIED, outcomeOf(first));
+    assertEquals("a=2 b=2", content());
+  }
+
+  @Test
+  void aSettledUpdateIsNotAppliedWhenItArrivesLate() {
+    Operation.UpdateKey delayed = setBoth(1, "1");
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(Operation.UpdateKey.settling(KEY, delayed.id())));
+    assertEquals(Outcome.CONFLICT, outcomeOf(delayed));
+    assertEquals("", content());
+  }
+
+  private static Operation create(String value) {
+    return new Operation.Conditional(
+        new Operation.Set(
+            KEY.field(A), Bytes.utf8(value), LATER, new RecordVersion(NOW * 1_000_000)),
+        Condition.ABSENT,
+        7);
+  }
+
+  @Test
+  void anUpdateSeesACompareAndSetThatIsChosenButNotCommitted() {
+    Operation update = setBoth(1, "update");
+    interrupt(create("cas"), ReplicaRequest.Repair.class);
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(update));
+    assertEquals("a=cas", content());
+  }
+
+  @Test
+  void aCompareAndSetSeesAnUpdateThatIsChosenButNotCommitted() {
+    interrupt(setBoth(1, "update"), ReplicaRequest.CommitKey.class);
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(create("cas")));
+    assertEquals("a=update b=update", content());
+  }
+
+  private void storeLargeMap(int... holders) {
+    for (int i = 0; i < 200; i++) {
+      replicas.store(KEY.field(Bytes.utf8("f" + i)), plain("1"), holders);
+    }
+  }
+
+  private static StoredRecord plain(String value) {
+    return StoredRecord.value(Bytes.utf8(value), LATER, new RecordVersion(NOW * 1_000_000 - 1));
+  }
+
+  @Test
+  void aPlainReadShowsNoFieldThatOnlyAReplicaWithoutTheClearHas() {
+    storeLargeMap(0, 1, 2, 3, 4);
+    replicas.stop(0);
+    assertEquals(Outcome.APPLIED, outcomeOf(update(1, MapDraft::delete)));
+    replicas.store(KEY.field(A), plain("1"), 0, 3, 4);
+
+    replicas.stop(3, 4);
+    assertEquals(
+        new Answer.Page(new MapPage(List.of(), false)),
+        replicas.answerOf(new Operation.HScan(KEY, 1, Optional.empty())));
+    assertEquals(new Answer.Cardinality(0), replicas.answerOf(new Operation.HCard(KEY)));
+  }
+
+  @Test
+  void aClearDeletesAFieldWhoseUpdateIsAheadOfTheClocks() {
+    storeLargeMap(0, 1, 2, 3, 4);
+    Bytes last = Bytes.utf8("the last field");
+    RecordVersion ahead = new RecordVersion((NOW + 60) * 1_000_000);
+    replicas.store(KEY.field(last), StoredRecord.value(A, LATER, ahead), 0, 1, 2, 3, 4);
+    assertEquals(Outcome.APPLIED, outcomeOf(update(1, map -> map.field(last).set(B, LATER))));
+    assertEquals(Outcome.APPLIED, outcomeOf(update(1, MapDraft::delete)));
+    assertEquals("", content());
+  }
+
+  @Test
+  void aMapWithManyTombstonesBeforeItsFieldsIsUpdated() {
+    for (int i = 0; i < 3_000; i++) {
+      RecordVersion version = new RecordVersion(NOW * 1_000_000 - 1);
+      replicas.store(
+          KEY.field(Bytes.utf8("f" + i)), StoredRecord.tombstone(version), 0, 1, 2, 3, 4);
+    }
+    replicas.store(KEY.field(Bytes.utf8("the last")), plain("1"), 0, 1, 2, 3, 4);
+
+    assertEquals(Outcome.APPLIED, outcomeOf(update(1, MapDraft::delete)));
+    assertEquals("", content());
+  }
+
+  private void fill(DiskBudget.Level level, Integer... full) {
+    List.of(full).forEach(replica -> replicas.diskLevels.put(replica, level));
+  }
+
+  @Test
+  void anUpdateThatFullDisksRefuseIsNeverApplied() {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    fill(DiskBudget.Level.DELETES_AND_TTLS, 2, 3, 4);
+
+    assertEquals(Refusal.diskFull(), replicas.refusalOf(setBoth(1, "larger")));
+    replicas.diskLevels.clear();
+    assertEquals(Outcome.APPLIED, outcomeOf(update(2, map -> map.field(B).delete())));
+    assertEquals("a=1", content());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theFullestDisksStillDeleteAMap(boolean isLarge) {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    if (isLarge) {
+      storeLargeMap(0, 1, 2, 3, 4);
+    }
+    fill(DiskBudget.Level.DELETES_OF_STORED_VALUES, 0, 1, 2, 3, 4);
+
+    assertEquals(Outcome.APPLIED, outcomeOf(update(1, MapDraft::delete)));
+    assertEquals("", content());
+  }
+
+  @Test
+  void replicasThatDifferAndCannotWriteAreStillRead() {
+    replicas.store(KEY.field(A), plain("1"), 0, 1, 2);
+    replicas.store(KEY.field(B), plain("2"), 2, 3, 4);
+    fill(DiskBudget.Level.NO_WRITES, 0, 1, 2, 3, 4);
+
+    assertEquals("a=1 b=2", content());
+  }
+
+  @Test
+  void overItsQuotaAClientMayChangeAMapOnlyWithoutGrowth() {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    Refusal overQuota = Refusal.invalid("over the quota");
+    UnaryOperator<Operation.UpdateKey> limited =
+        own ->
+            new Operation.UpdateKey(
+                own.condition(), own.change(), own.id(), own.turn(), Optional.of(overQuota));
+
+    assertEquals(overQuota, replicas.refusalOf(limited.apply(setBoth(1, "10"))));
+    assertEquals(Outcome.APPLIED, outcomeOf(limited.apply(setBoth(1, "2"))));
+    assertEquals(
+        Outcome.APPLIED,
+        outcomeOf(limited.apply(update(1, map -> map.expire(Duration.ofMinutes(1))))));
+  }
+
+  @Test
+  void anOnlyReplicaDecidesInOneCall() {
+    replicas.isSingle = true;
+    Operation update = setBoth(1, "1");
+    replicas.calls = 0;
+
+    assertEquals(Outcome.APPLIED, outcomeOf(update));
+    assertEquals(1, replicas.calls);
+  }
+
+  @Test
+  void nothingNewIsStoredBeforeTheReleaseIsFinalized() {
+    Operation update = setBoth(1, "1");
+    replicas.view = ViewFixture.view(ViewFixture.sixOperators());
+
+    assertEquals(Refusal.Kind.NO_ATOMIC_KEYS, replicas.refusalOf(update).kind());
+    assertThat(replicas.stores).allMatch(Map::isEmpty);
+  }
+}

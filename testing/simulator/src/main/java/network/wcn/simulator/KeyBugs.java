@@ -1,0 +1,49 @@
+package network.wcn.simulator;
+
+import java.util.List;
+
+/** Lists the {@link SeededBugs} of atomic keys. */
+final class KeyBugs {
+  static final List<SeededBug> ALL =
+      List.of(
+          bug(
+              "aPromiseForAKeyIsNotKept",
+              0,
+              "KeyAcceptor",
+              "when !promised.isAfter(ballot)",
+              "when !ballot.isNone()"),
+          bug(
+              "anUncommittedUpdateIsDropped",
+              0,
+              "KeyCoordination",
+              "!isCommitted(votes, promises)",
+              "false"),
+          bug("aRetriedUpdateIsDecidedAgain", 0, "KeyDecision", "earlier.isPresent()", "false"),
+          bug(
+              "anUpdateIgnoresAnOpenCompareAndSet",
+              0,
+              "KeyCoordination",
+              "!LogStatus.areSettled(statuses)",
+              "false"),
+          bug(
+              "aCompareAndSetIgnoresAnOpenUpdate",
+              1,
+              "ConditionalCoordination",
+              "LogStatus.areSettled(keyLog)",
+              "true"),
+          bug("differingViewsAreNotRead", 3, "KeyViewMerge", "distinct.size() == 1", "true"),
+          bug(
+              "aWriteAfterAClearIsBackdated",
+              1,
+              "KeyDecision",
+              "Math.max(base, floor.micros())",
+              "base"),
+          bug("aRangeWriteIsNeverSwept", 51, "MapSweep", "!sweep.version.isNone()", "false"));
+
+  private KeyBugs() {}
+
+  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
+    return new SeededBug(
+        name, seed, file, line, broken, SimulationSettings.DEFAULT, World.Kind.KEYS);
+  }
+}

@@ -1,0 +1,67 @@
+package network.wcn.simulator;
+
+import network.wcn.domain.keyspace.ShardSet;
+
+/**
+ * Simulates clients that race with atomic updates of whole keys, under the faults, migrations and
+ * days of rest of {@link Simulation}. {@link KeyWorkload} checks every answer.
+ */
+public final class KeySimulation {
+  private static final long HOUR_NANOS = 3_600 * World.SECOND;
+
+  private final World world;
+  private final KeyWorkload workload;
+  private final SimulatedOwner owner;
+  private final Faults faults;
+
+  private KeySimulation(long seed, SimulationSettings settings) {
+    this.world = new World(seed, settings, World.Kind.KEYS);
+    this.workload = new KeyWorkload(world);
+    this.owner = new SimulatedOwner(world);
+    this.faults = new Faults(world);
+  }
+
+  /** Runs one seed; fails with a {@link SimulationException} if a promise was broken. */
+  public static SimulationReport run(long seed, SimulationSettings settings) {
+    return new KeySimulation(seed, settings).run();
+  }
+
+  private SimulationReport run() {
+    new SimulatedAntiEntropy(world).begin();
+    for (int hours : world.traits.pauseHours()) {
+      faults.sendAway();
+      work();
+      world.pass(Recovery.SETTLING_NANOS);
+      if (hours > 0) {
+        workload.abandonUndecidedKeys();
+      }
+      faults.rest(hours);
+      world.restFor(hours * HOUR_NANOS);
+      world.pass(hours * HOUR_NANOS);
+      faults.bringBack();
+      work();
+      heal();
+    }
+    return workload.report();
+  }
+
+  private void work() {
+    long length = world.settings.faultSeconds() * World.SECOND / 4;
+    owner.workFor(length);
+    world.pass(owner.headStartNanos());
+    workload.workFor(length);
+    faults.workFor(length);
+    world.pass(length);
+  }
+
+  private void heal() {
+    faults.heal();
+    int waits = 0;
+    do {
+      world.pass(Recovery.SETTLING_NANOS);
+    } while (waits++ < Recovery.MAX_REFILL_WAITS
+        && world.operators.stream().anyMatch(operator -> operator.database.lacks(ShardSet.ALL)));
+    workload.requireProgress();
+    world.pass(2 * Recovery.SETTLING_NANOS);
+  }
+}

@@ -1,0 +1,137 @@
+package network.wcn.wire.storage;
+
+import static network.wcn.wire.storage.RecordedReplicas.NOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeyCondition;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.wire.Vectors;
+import network.wcn.wire.storage.RecordedReplicas.Call;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Checks the bytes of atomic reads and updates, which contain the stored forms of a key's log and a
+ * map's header. {@code -Dwcn.record=true} writes the vectors anew.
+ */
+class AtomicKeysVectorsTest {
+  private static final String FILE = "atomic-keys.json";
+  private static final MapKey KEY =
+      new MapKey(Namespace.parse("0x" + "11".repeat(20) + "/7"), Bytes.utf8("key"));
+  private static final Bytes FIELD = Bytes.utf8("field");
+  private static final Expiration LATER = Expiration.ofUnixMillis(NOW * 1_000 + 60_250);
+
+  private final Map<String, List<Call>> cases = new LinkedHashMap<>();
+
+  private static RecordVersion version(long micros) {
+    return new RecordVersion(NOW * 1_000_000 + micros);
+  }
+
+  /** Returns an update that expects nothing but the header and the field. */
+  private static Operation update(
+      int sequence, MapHeader header, Optional<LiveRecord> field, KeyChange change) {
+    KeySelection selection = new KeySelection(KEY, List.of(FIELD), true, 0, false);
+    KeySnapshot seen =
+        new KeySnapshot(NOW * 1_000, header, List.of(Optional.empty(), field), List.of(), false);
+    return new Operation.UpdateKey(
+        KeyCondition.of(selection, seen, false),
+        change,
+        new UpdateId(7, sequence, version(10L * sequence)),
+        new Turn(version(10L * sequence), 40));
+  }
+
+  private static KeyChange change(Optional<KeyChange.Edit> ofField, KeyChange.HeaderEdit header) {
+    return new KeyChange(List.of(Optional.empty(), ofField), Optional.of(header));
+  }
+
+  private void runAll() {
+    Bytes one = Bytes.utf8("one");
+    Operation create =
+        update(
+            1,
+            MapHeader.NONE,
+            Optional.empty(),
+            change(
+                Optional.of(new KeyChange.Put(one, LATER)),
+                new KeyChange.HeaderEdit(true, LATER, true, Optional.empty())));
+    Operation extend =
+        update(
+            2,
+            new MapHeader(true, LATER),
+            Optional.of(new LiveRecord(one, LATER, RecordVersion.NONE)),
+            change(
+                Optional.empty(),
+                new KeyChange.HeaderEdit(
+                    true, new Expiration(NOW + 900), false, Optional.of(LATER))));
+    RecordedReplicas three = new RecordedReplicas(3);
+    cases.put("update", three.run(create));
+    cases.put("range_write", three.run(extend));
+    cases.put(
+        "conflict",
+        three.run(
+            update(3, MapHeader.NONE, Optional.empty(), ((Operation.UpdateKey) create).change())));
+    cases.put(
+        "read",
+        three.run(new Operation.ReadKey(new KeySelection(KEY, List.of(FIELD), true, 9, false))));
+    cases.put("plain_read_under_range_write", three.run(new Operation.Get(KEY.field(FIELD))));
+    cases.put(
+        "compare_and_set_beside_key_log",
+        three.run(
+            new Operation.Conditional(
+                new Operation.Del(KEY.field(FIELD), version(40)), Condition.ABSENT, 8)));
+    cases.put("only_replica", new RecordedReplicas(1).run(create));
+  }
+
+  @Test
+  void coordinatorsAndReplicasExchangeTheRecordedBytes() throws IOException {
+    runAll();
+    ObjectMapper json = new ObjectMapper();
+    if (Boolean.getBoolean("wcn.record")) {
+      json.writerWithDefaultPrettyPrinter()
+          .writeValue(Path.of("../testing/tck/vectors", FILE).toFile(), Map.of("cases", cases));
+    }
+
+    assertEquals(Vectors.read(FILE).required("cases"), json.valueToTree(cases));
+    assertEquals(
+        List.of(4, 4, 3),
+        Stream.of("update", "range_write", "conflict")
+            .map(name -> Objects.requireNonNull(cases.get(name)).size())
+            .toList());
+  }
+
+  @Test
+  void theTimeSaysThatThereAreAtomicKeysAfterTheMaximumTtl() {
+    Bytes response = TimeCodec.encode(OptionalLong.of(5), TimeToLive.MAX, true);
+
+    assertEquals("0105809a9e0101", response.toHex());
+    assertTrue(TimeCodec.decodeHasAtomicKeys(response));
+    assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(response));
+    assertFalse(
+        TimeCodec.decodeHasAtomicKeys(TimeCodec.encode(OptionalLong.of(5), TimeToLive.UNLIMITED)));
+  }
+}
