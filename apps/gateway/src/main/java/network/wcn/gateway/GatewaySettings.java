@@ -67,12 +67,17 @@ public record GatewaySettings(
                 "GATEWAY_ALLOW_NON_ATOMIC",
                 SettingType.FLAG,
                 "false",
-                "whether to run `RENAME`, and transactions on hashes or several keys, non-atomically"),
+                "whether to run `RENAME`, and transactions on several keys, non-atomically"),
             in.optional(
                 "GATEWAY_SEPARATE_TYPES",
                 SettingType.FLAG,
                 "false",
-                "lets a string and a hash share a name, as in 0.4.0, instead of answering `WRONGTYPE`"));
+                "lets a string and a hash share a name, as in 0.4.0, instead of answering `WRONGTYPE`"),
+            in.optional(
+                "GATEWAY_LINEARIZABLE_STRINGS",
+                SettingType.FLAG,
+                "false",
+                "whether plain `GET` and `SET` are atomic steps too, which ignore clocks and replace a hash, but cost more"));
     boolean hasLegacyErrorCodes =
         in.optional(
             "GATEWAY_LEGACY_ERROR_CODES",

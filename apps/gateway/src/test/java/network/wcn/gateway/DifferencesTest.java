@@ -140,7 +140,9 @@ class DifferencesTest {
         "INCR h",
         "APPEND h v",
         "GETSET h v",
-        "SET h v XX",
+        "SET h v XX GET",
+        "SADD h m",
+        "SMEMBERS s",
         "HGETALL s",
         "HMGET s f g",
         "HTTL s FIELDS 1 f",
@@ -160,9 +162,8 @@ class DifferencesTest {
   @CsvSource({
     "GETEX s PERSIST, this TTL, GATEWAY_SHORTEN_TTL",
     "PERSIST s, this TTL, 30 days",
-    "HSETEX h FXX FIELDS 2 f 2 g 2, this condition, one record",
+    "MSETNX t 1 u 2, MSETNX of several keys, one key",
     "RENAME s t, RENAME, GATEWAY_ALLOW_NON_ATOMIC",
-    "WATCH h, WATCH of a hash, one record",
     "FCALL f 0, FCALL, use EVAL",
     "CLIENT TRACKING ON, CLIENT TRACKING, no pub/sub"
   })
@@ -175,8 +176,8 @@ class DifferencesTest {
   }
 
   @Test
-  void aTransactionOnSeveralRecordsRunsNothingAndNamesItsSetting() {
-    for (String second : List.of("SET t v", "HSET s f v", "DBSIZE")) {
+  void aTransactionOnSeveralKeysRunsNothingAndNamesItsSetting() {
+    for (String second : List.of("SET t v", "HSET h f v", "DBSIZE")) {
       assertThat(client.pipeline(List.of("MULTI", "SET s v", second, "EXEC")).getLast())
           .startsWith("-EXECABORT")
           .contains("GATEWAY_ALLOW_NON_ATOMIC");

@@ -40,6 +40,38 @@ final class RandomCommands {
     return requests;
   }
 
+  /**
+   * Returns requests that need atomic keys: sets, transactions and scripts on a hash, and hashes
+   * that are deleted and expired by range writes.
+   */
+  List<String> drawOnWholeKeys(int count) {
+    List<String> requests = new ArrayList<>();
+    while (requests.size() < count) {
+      switch (random.nextInt(12)) {
+        case 0 -> requests.add("HSET k " + AtomicKeysTest.fields(130));
+        case 1 -> requests.addAll(List.of("WATCH k", ofWholeKey(), "MULTI", ofWholeKey(), "EXEC"));
+        case 2, 3 ->
+            requests.addAll(List.of("MULTI", ofWholeKey(), ofWholeKey(), ofWholeKey(), "EXEC"));
+        case 4 -> requests.add("EVAL return%20redis.pcall(unpack(ARGV)) 1 k " + ofWholeKey());
+        case 5 -> requests.add("TTL k");
+        default -> requests.add(ofWholeKey());
+      }
+    }
+    return requests;
+  }
+
+  private String ofWholeKey() {
+    Supplier<String> name = () -> any("a", "f0", "f1", "f129");
+    return any(
+        any("DEL k", "PERSIST k", "SET k 1 XX", "GETDEL k", expiry("k", true)),
+        "EXPIRE k " + seconds() + any("", "", " NX", " XX"),
+        any("TYPE k", "EXISTS k", "HLEN k", "SCARD k"),
+        "HSET k " + some(() -> name.get() + " 2"),
+        "HSETEX k " + any("FNX", "FXX") + " FIELDS 2 a 3 f1 3",
+        any("HDEL k ", "HMGET k ", "SADD k ", "SREM k ", "SMISMEMBER k ") + some(name),
+        "HINCRBY k " + name.get() + " 1");
+  }
+
   private String ofString() {
     String key = string();
     return any(

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Holds the gateway against replies of Valkey that {@link ValkeyComparisonIT} has recorded. */
 class RecordedRepliesTest {
@@ -17,14 +17,17 @@ class RecordedRepliesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {2, 3})
-  void theGatewayAnswersAsValkeyDid(int protocol) throws IOException {
+  @CsvSource({"2, true", "3, true", "2, false", "3, false"})
+  void theGatewayAnswersAsValkeyDid(int protocol, boolean hasAtomicKeys) throws IOException {
     List<String> recorded =
         Files.readAllLines(file(protocol)).stream().filter(line -> !line.startsWith("#")).toList();
     List<String> requests =
         recorded.stream().map(line -> line.substring(0, line.indexOf(" => "))).toList();
     assertTrue(requests.size() > 100);
-    try (TestGateway gateway = TestGateway.likeRedis();
+    try (TestGateway gateway =
+            hasAtomicKeys
+                ? TestGateway.likeRedis()
+                : TestGateway.withoutAtomicKeys(TestGateway.NON_ATOMIC);
         RespClient client = gateway.connect()) {
       String _ = client.call("HELLO " + protocol);
       assertIterableEquals(recorded, Replies.of(client, gateway.network::now, requests));

@@ -104,7 +104,7 @@ class ScriptsTest {
   @ValueSource(
       strings = {
         "redis.pcall('get', 'other')", "pcall(redis.call, 'del', 'k', 'other')",
-            "redis.pcall('hget', 'k', 'f')",
+            "redis.pcall('hget', 'h', 'f')",
         "redis.pcall('keys', '*')", "redis.pcall('zadd', 'k', 1, 'a')",
             "redis.pcall('publish', 'k', 'a')",
         "redis.call('select', 1) redis.pcall('get', 'k')", "redis.pcall('json.get', 'k')",
@@ -116,23 +116,6 @@ class ScriptsTest {
     assertThat(client.call(request)).startsWith("-NOPERM ");
     assertThat(send("MULTI", "INCR k", request, "EXEC").getLast()).startsWith("-NOPERM ");
     assertEquals(":0", client.call("DBSIZE"));
-  }
-
-  @Test
-  void aScriptCanUseOneFieldButNotItsWholeHash() {
-    assertThat(
-            send(
-                "HSET h a 1",
-                "EXPIRE h 100",
-                eval("return redis.call('hincrby', 'h', 'b', 2)", "1 h"),
-                "HGET h b"))
-        .containsExactly(":1", ":1", ":2", "$2");
-    for (String words :
-        List.of("'exists', 'h'", "'del', 'h'", "'hlen', 'h'", "'hmget', 'h', 'a', 'b'")) {
-      assertThat(client.call(eval("redis.call(" + words + ")", "1 h"))).startsWith("-NOPERM ");
-    }
-    gateway.network.advance(Duration.ofSeconds(101));
-    assertEquals("nil", client.call("HGET h b"));
   }
 
   @Test

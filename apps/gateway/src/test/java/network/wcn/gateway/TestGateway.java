@@ -27,7 +27,11 @@ final class TestGateway implements AutoCloseable {
   }
 
   TestGateway(Map<String, String> more, Duration maxTtl) {
-    this.network = new InMemoryNetwork(maxTtl);
+    this(more, new InMemoryNetwork(maxTtl));
+  }
+
+  TestGateway(Map<String, String> more, InMemoryNetwork network) {
+    this.network = network;
     variables.put("GATEWAY_PORT", "0");
     variables.put("GATEWAY_SCRIPT_TIMEOUT_MS", "60000");
     if (more.containsKey("WCN_PRIVATE_NAMESPACE_KEY")) {
@@ -44,6 +48,13 @@ final class TestGateway implements AutoCloseable {
   /** Returns one that refuses as little as possible. */
   static TestGateway likeRedis() {
     return new TestGateway(NON_ATOMIC, TimeToLive.UNLIMITED);
+  }
+
+  /** Returns a gateway of a network that has not finalized 0.7.0. */
+  static TestGateway withoutAtomicKeys(Map<String, String> more) {
+    InMemoryNetwork network = new InMemoryNetwork(TimeToLive.UNLIMITED);
+    network.setAtomicKeys(false);
+    return new TestGateway(more, network);
   }
 
   RespClient connect() throws IOException {

@@ -74,8 +74,12 @@ class ValkeyComparisonIT {
 
   private void compare(long seed, int count, RespClient client, InstantSource clock)
       throws IOException {
+    compare(seed, new RandomCommands(seed).draw(count), client, clock);
+  }
+
+  private void compare(long seed, List<String> requests, RespClient client, InstantSource clock)
+      throws IOException {
     int protocol = 2 + (int) (seed & 1);
-    List<String> requests = new RandomCommands(seed).draw(count);
     String _ = client.call("HELLO " + protocol);
     List<String> ours = Replies.of(client, clock, requests);
     List<String> theirs = ofValkey(protocol, requests);
@@ -96,6 +100,17 @@ class ValkeyComparisonIT {
       try (TestGateway gateway = TestGateway.likeRedis();
           RespClient client = gateway.connect()) {
         compare(firstSeed + i, COMMANDS, client, gateway.network::now);
+      }
+    }
+  }
+
+  @Test
+  void randomCommandsOnOneWholeKeyDoToo() throws IOException {
+    for (long seed = firstSeed; seed < firstSeed + SEEDS; seed++) {
+      try (TestGateway gateway = TestGateway.likeRedis();
+          RespClient client = gateway.connect()) {
+        compare(
+            seed, new RandomCommands(seed).drawOnWholeKeys(COMMANDS), client, gateway.network::now);
       }
     }
   }

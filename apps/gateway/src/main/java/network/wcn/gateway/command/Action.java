@@ -8,6 +8,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -72,7 +73,12 @@ public sealed interface Action {
 
     /** Returns whether it may empty a hash, which removes the TTL that later fields would get. */
     public boolean removesFields() {
-      return command.equals("hdel") || command.equals("hgetdel");
+      return command.equals("hdel") || command.equals("hgetdel") || command.equals("srem");
+    }
+
+    /** Returns whether the fields that it names are the members of a set, and not of a hash. */
+    public boolean isOfSet() {
+      return !fields.isEmpty() && command.startsWith("s");
     }
 
     /** Returns whether {@code reply} says that the network has not answered. */
@@ -88,6 +94,8 @@ public sealed interface Action {
         return steps.apply(given);
       } catch (ErrorReplyException e) {
         return e.reply();
+      } catch (KeyTooLargeException e) {
+        return Unsupported.KEY_SIZE.refusalSaying(String.valueOf(e.getMessage())).reply();
       } catch (UnreadableValueException e) {
         return new Reply.Failure("ERR " + e.getMessage());
       } catch (OperationException e) {

@@ -2,98 +2,120 @@ package network.wcn.gateway.command;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.record.Expiration;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
 /**
- * Runs one script as one compare-and-set. This is the only place where scripts reach the network.
+ * Runs one script as one atomic step on a key.
  *
- * <p>Only running a script tells which record it uses. So a first run has no record, and stops at
- * the first command that needs one. The script then runs against a {@link Draft} of that record,
- * again after each conflict. As in Redis, writes before a Lua error are kept. A refusal or a limit
- * is an exception, which discards the draft.
+ * <p>Only running a script tells which key it uses. So a first run has no key, and stops at the
+ * first command that needs one. The script then runs against a draft of that key, again after each
+ * conflict. As in Redis, writes before a Lua error are kept. A refusal or a limit is an exception,
+ * which discards the draft.
  */
 final class AtomicScript {
-  /** A script that derives its key from the time can need another record on its next run. */
-  private static final int MAX_RECORDS_TRIED = 4;
+  /** A script that derives its key from the time can need another key on its next run. */
+  static final int MAX_KEYS_TRIED = 4;
 
   private final Store store;
   private final boolean isReadOnly;
   private final Function<Script.Host, Reply> script;
-  private final AtomicLong reservedBytes = new AtomicLong();
 
-  AtomicScript(Store store, boolean isReadOnly, Function<Script.Host, Reply> script) {
+  private record ScriptKey(Database database, Bytes key) {}
+
+  /** Stops a run whose key has not been read. */
+  private static final class KeyNeededException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ScriptKey key;
+    private final transient Wanted wanted;
+
+    KeyNeededException(ScriptKey key, Wanted wanted) {
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+      this.key = key;
+      this.wanted = wanted;
+    }
+  }
+
+  private AtomicScript(Store store, boolean isReadOnly, Function<Script.Host, Reply> script) {
     this.store = store;
     this.isReadOnly = isReadOnly;
     this.script = script;
   }
 
-  Reply run(List<Bytes> declaredKeys) {
-    Optional<Draft> ofTransaction = store.only();
-    if (ofTransaction.isPresent()) {
+  /** Runs a script in the way that the network allows. This is how scripts reach the network. */
+  static Reply run(
+      Store store, boolean isReadOnly, Function<Script.Host, Reply> script, List<Bytes> keys) {
+    Function<Script.Host, Reply> counted = counted(script, store);
+    return store.hasAtomicKeys()
+        ? new AtomicScript(store, isReadOnly, counted).run(keys)
+        : new LegacyScript(store, isReadOnly, counted).run(keys);
+  }
+
+  /** The reply is counted before the commit, because many can wait for theirs at once. */
+  private static Function<Script.Host, Reply> counted(
+      Function<Script.Host, Reply> script, Store store) {
+    AtomicLong reservedBytes = new AtomicLong();
+    return host -> {
+      Reply reply = script.apply(host);
+      long bytes = Reply.heapBytes(reply);
+      store.reserve(Math.max(0, bytes - reservedBytes.getAndAccumulate(bytes, Math::max)));
+      return reply;
+    };
+  }
+
+  private Reply run(List<Bytes> declaredKeys) {
+    if (store.isInStep()) {
       try {
-        return runOn(
-            new ScriptRecord(store.database(), declaredKeys.getFirst(), Optional.empty()),
-            ofTransaction.get(),
-            Expiration.NEVER);
-      } catch (ScriptHost.RecordNeededException _) {
-        throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on a hash or an undeclared key");
+        return runOn(store, Optional.of(new ScriptKey(store.database(), declaredKeys.getFirst())));
+      } catch (KeyNeededException _) {
+        throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on an undeclared key");
       }
     }
-    Optional<ScriptRecord> record = Optional.empty();
-    for (int tried = 0; tried <= MAX_RECORDS_TRIED; tried++) {
+    Supplier<Reply> next = () -> runOn(store, Optional.empty());
+    for (int tried = 0; tried <= MAX_KEYS_TRIED; tried++) {
       try {
-        return record
-            .map(needed -> commit(store.in(needed.database()), needed))
-            .orElseGet(() -> runWith(new ScriptHost(store, isReadOnly, Optional.empty())));
-      } catch (ScriptHost.RecordNeededException e) {
-        record = Optional.of(e.record());
+        return next.get();
+      } catch (KeyNeededException e) {
+        next = () -> commit(e.key, e.wanted.and(Wanted.VALUES));
       }
     }
     throw Unsupported.SCRIPT_SCOPE.refusalOf("a script that uses another key each time it runs");
   }
 
-  /** {@code store} is the database of the record, which the script may have selected itself. */
-  private Reply commit(Store store, ScriptRecord record) {
-    Bytes key = record.key();
-    if (!isReadOnly) {
-      store.prepareWrite(key);
+  private Reply commit(ScriptKey needed, Wanted wanted) {
+    Store ofKey = store.in(needed.database);
+    Function<Store, Reply> steps = step -> runOn(step.in(store.database()), Optional.of(needed));
+    if (isReadOnly) {
+      return ofKey.read(needed.key, wanted, steps);
     }
-    if (record.field().isPresent()) {
-      Bytes field = record.field().get();
+    ofKey.prepareWrite(needed.key);
+    return ofKey.update(needed.key, wanted, steps);
+  }
 
-      Hash hash = store.hash(key);
-      return hash.write(
-          List.of(field),
-          ifNew -> hash.field(field).atomically(draft -> runOn(record, draft, ifNew)));
-    }
-    return store
-        .string(key)
-        .atomically(draft -> {
-          if (draft.isHash()) {
-            throw Unsupported.SCRIPT_SCOPE.refusalOf("a script on a whole hash");
+  private Reply runOn(Store step, Optional<ScriptKey> loaded) {
+    AtomicBoolean hasUsedKey = new AtomicBoolean();
+    ScriptHost.Target target =
+        (database, command, arguments) -> {
+          List<Bytes> keys = command.keys().keysIn(arguments);
+          if (keys.size() != 1) {
+            throw ScriptHost.refusal(Unsupported.SCRIPT_SCOPE, arguments);
           }
-          return runOn(record, draft, Expiration.NEVER);
-        });
-  }
-
-  private Reply runOn(ScriptRecord record, Draft draft, Expiration ofNewField) {
-    // The script's own meter counts the replies of its commands.
-    Store inMemory = store.metered(_ -> {}).ofOnly(draft);
-    return runWith(
-        new ScriptHost(
-            inMemory, isReadOnly, Optional.of(new ScriptHost.Loaded(record, draft, ofNewField))));
-  }
-
-  /** The reply is counted before the commit, because many can wait for theirs at once. */
-  private Reply runWith(ScriptHost host) {
-    Reply reply = script.apply(host);
-    long bytes = Reply.heapBytes(reply);
-    store.reserve(Math.max(0, bytes - reservedBytes.getAndAccumulate(bytes, Math::max)));
-    return reply;
+          ScriptKey needed = new ScriptKey(database, keys.getFirst());
+          if (!loaded.equals(Optional.of(needed))) {
+            throw hasUsedKey.get()
+                ? ScriptHost.refusal(Unsupported.SCRIPT_SCOPE, arguments)
+                : new KeyNeededException(needed, command.wantedFor(arguments));
+          }
+          hasUsedKey.set(true);
+          return command.handler().run(step, arguments);
+        };
+    return script.apply(new ScriptHost(step, isReadOnly, target));
   }
 }

@@ -6,7 +6,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 
 /** One string, or one field of a hash. A write with an expiration in the past deletes it. */
-sealed interface Cell permits StoredCell, Draft {
+sealed interface Cell permits StoredCell, DraftCell, LegacyDraft {
   Optional<Value> get();
 
   default Optional<Bytes> bytes() {
@@ -22,13 +22,28 @@ sealed interface Cell permits StoredCell, Draft {
    */
   boolean findsToChange();
 
+  /** In an atomic step, returns whether this string is absent because its key has another type. */
+  boolean isOfOtherType();
+
   void set(Value value);
+
+  /** Stores {@code bytes} with the expiration that it has, or else with {@code ifNew}. */
+  default void replace(Bytes bytes, Expiration ifNew) {
+    set(new Value(bytes, expiration().orElse(ifNew)));
+  }
 
   /** Changes its expiration, if it exists. */
   void expire(Expiration expiration);
 
   void delete();
 
-  /** Runs {@code steps} as one, with a conditional write. They may be run several times. */
-  <T> T atomically(Function<Draft, T> steps);
+  /** Deletes it, and returns what it was. */
+  default Optional<Bytes> take() {
+    Optional<Bytes> taken = bytes();
+    delete();
+    return taken;
+  }
+
+  /** Runs {@code steps} as one, on a cell in memory. They may be run several times. */
+  <T> T atomically(Function<Cell, T> steps);
 }

@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -7,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.resp.Reply;
 
 /** A command that the gateway serves. */
@@ -39,9 +41,23 @@ sealed interface Command {
   record OfScript(String name, int arity, Function<ScriptCommands, Action> handler)
       implements Command {}
 
-  /** One that reads or writes records. */
-  record OfRecords(String name, int arity, Keys keys, boolean writes, Handler handler)
-      implements Command {}
+  /**
+   * One that reads or writes records.
+   *
+   * @param wanted what it usually reads of its key, besides the fields that it names
+   */
+  record OfRecords(
+      String name, int arity, Keys keys, boolean writes, Wanted wanted, Handler handler)
+      implements Command {
+    Wanted wantedFor(Arguments arguments) {
+      Set<Bytes> fields = keys.fieldsIn(arguments);
+      return fields.isEmpty() ? wanted : wanted.andFields(fields);
+    }
+
+    OfRecords withHandler(Handler other) {
+      return new OfRecords(name, arity, keys, writes, wanted, other);
+    }
+  }
 
   /** Which of a command's words are keys, and which are the only fields that it touches. */
   enum Keys {
@@ -78,13 +94,31 @@ sealed interface Command {
 
     /** Returns none if the command may touch all of its keys. */
     Set<Bytes> fieldsIn(Arguments arguments) {
+      return words(arguments, firstField(arguments), fieldStep());
+    }
+
+    /** Returns the index of the first field, which is beyond the last word if there is none. */
+    int firstField(Arguments arguments) {
       return switch (this) {
-        case ANY, FIRST, ALL, EVERY_OTHER -> Set.of();
-        case FIELDS -> words(arguments, 2, 1);
-        case FIELD_PAIRS -> words(arguments, 2, 2);
-        case COUNTED_FIELDS -> words(arguments, behindCount(arguments), 1);
-        case COUNTED_PAIRS -> words(arguments, behindCount(arguments), 2);
+        case ANY, FIRST, ALL, EVERY_OTHER -> arguments.count();
+        case FIELDS, FIELD_PAIRS -> 2;
+        case COUNTED_FIELDS, COUNTED_PAIRS -> behindCount(arguments);
       };
+    }
+
+    int fieldStep() {
+      return this == FIELD_PAIRS || this == COUNTED_PAIRS ? 2 : 1;
+    }
+
+    /** Returns the same command for only the fields from one word up to another. */
+    Arguments withFields(Arguments arguments, int from, int to) {
+      int first = firstField(arguments);
+      List<Bytes> words = new ArrayList<>(arguments.words().subList(0, first));
+      if (this == COUNTED_FIELDS || this == COUNTED_PAIRS) {
+        words.set(first - 1, Bytes.utf8(Integer.toString((to - from) / fieldStep())));
+      }
+      words.addAll(arguments.words().subList(from, to));
+      return new Arguments(words);
     }
 
     private static int behindCount(Arguments arguments) {

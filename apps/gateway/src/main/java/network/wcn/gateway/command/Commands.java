@@ -1,5 +1,11 @@
 package network.wcn.gateway.command;
 
+import static network.wcn.domain.draft.Wanted.NOTHING;
+import static network.wcn.domain.draft.Wanted.SMALL_MAP;
+import static network.wcn.domain.draft.Wanted.VALUES;
+import static network.wcn.domain.draft.Wanted.WHOLE_MAP;
+import static network.wcn.gateway.command.AtomicCommands.inOneStep;
+import static network.wcn.gateway.command.AtomicCommands.plainIf;
 import static network.wcn.gateway.command.Command.Keys.ALL;
 import static network.wcn.gateway.command.Command.Keys.ANY;
 import static network.wcn.gateway.command.Command.Keys.COUNTED_FIELDS;
@@ -17,7 +23,9 @@ import static network.wcn.gateway.command.TimeForm.PXAT;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -28,74 +36,118 @@ import network.wcn.gateway.resp.Reply;
 final class Commands {
   static final List<Command> SERVED =
       List.of(
-          reading("get", 2, FIRST, StringCommands::get),
-          reading("mget", -2, ALL, StringCommands::mget),
-          reading("strlen", 2, FIRST, StringCommands::strlen),
-          reading("getrange", 4, FIRST, StringCommands::getrange),
-          writing("getex", -2, FIRST, StringCommands::getex),
-          writing("set", -3, FIRST, StringCommands::set),
-          writing("setex", 4, FIRST, StringCommands.setex(EX)),
-          writing("psetex", 4, FIRST, StringCommands.setex(PX)),
-          writing("mset", -3, EVERY_OTHER, StringCommands::mset),
-          writing("msetnx", -3, EVERY_OTHER, StringCommands::msetnx),
-          writing("setnx", 3, FIRST, StringCommands::setnx),
-          writing("getset", 3, FIRST, StringCommands::getset),
-          writing("getdel", 2, FIRST, StringCommands::getdel),
-          writing("delifeq", 3, FIRST, StringCommands::delifeq),
-          writing("append", 3, FIRST, StringCommands::append),
-          writing("incr", 2, FIRST, CounterCommands.incr(1)),
-          writing("incrby", 3, FIRST, CounterCommands.incr(1)),
-          writing("decr", 2, FIRST, CounterCommands.incr(-1)),
-          writing("decrby", 3, FIRST, CounterCommands.incr(-1)),
-          writing("incrbyfloat", 3, FIRST, CounterCommands::incrbyfloat),
-          writing("hincrby", 4, FIELD_PAIRS, CounterCommands::hincrby),
-          writing("hincrbyfloat", 4, FIELD_PAIRS, CounterCommands::hincrbyfloat),
-          reading("scan", -2, ANY, ListingCommands::scan),
-          reading("keys", 2, ANY, ListingCommands::keys),
-          reading("dbsize", 1, ANY, ListingCommands::dbsize),
-          writing("flushdb", -1, ANY, ListingCommands::flushdb),
-          writing("flushall", -1, ANY, ListingCommands::flushall),
-          writing("rename", 3, ALL, KeyCommands::rename),
-          writing("persist", 2, FIRST, KeyCommands::persist),
-          writing("del", -2, ALL, KeyCommands::del),
-          writing("unlink", -2, ALL, KeyCommands::del),
-          reading("exists", -2, ALL, KeyCommands::exists),
-          reading("touch", -2, ALL, KeyCommands::exists),
-          reading("type", 2, FIRST, KeyCommands::type),
-          writing("expire", -3, FIRST, KeyCommands.expire(EX)),
-          writing("pexpire", -3, FIRST, KeyCommands.expire(PX)),
-          writing("expireat", -3, FIRST, KeyCommands.expire(EXAT)),
-          writing("pexpireat", -3, FIRST, KeyCommands.expire(PXAT)),
-          reading("ttl", 2, FIRST, KeyCommands.ttl(EX)),
-          reading("pttl", 2, FIRST, KeyCommands.ttl(PX)),
-          reading("expiretime", 2, FIRST, KeyCommands.ttl(EXAT)),
-          reading("pexpiretime", 2, FIRST, KeyCommands.ttl(PXAT)),
-          reading("hget", 3, FIELDS, checkedOnMiss(HashCommands::hget)),
-          reading("hmget", -3, FIELDS, checkedOnMiss(HashCommands::hmget)),
-          reading("hstrlen", 3, FIELDS, checkedOnMiss(HashCommands::hstrlen)),
-          reading("hexists", 3, FIELDS, checkedOnMiss(HashCommands::hexists)),
-          reading("hlen", 2, FIRST, checkedOnMiss(HashCommands::hlen)),
-          reading("hgetall", 2, FIRST, checkedOnMiss(HashCommands::hgetall)),
-          reading("hkeys", 2, FIRST, checkedOnMiss(HashCommands::hkeys)),
-          reading("hvals", 2, FIRST, checkedOnMiss(HashCommands::hvals)),
-          reading("hscan", -3, FIRST, HashCommands::hscan),
-          writing("hset", -4, FIELD_PAIRS, HashCommands::hset),
-          writing("hmset", -4, FIELD_PAIRS, HashCommands::hmset),
-          writing("hdel", -3, FIELDS, checkedOnMiss(HashCommands::hdel)),
-          writing("hsetnx", 4, FIELD_PAIRS, HashCommands::hsetnx),
-          writing("hgetdel", -5, COUNTED_FIELDS, checkedOnMiss(FieldExpiryCommands::hgetdel)),
-          writing("hpersist", -5, COUNTED_FIELDS, FieldExpiryCommands::hpersist),
-          writing("hsetex", -6, COUNTED_PAIRS, FieldExpiryCommands::hsetex),
-          writing("hgetex", -5, COUNTED_FIELDS, FieldExpiryCommands::hgetex),
-          writing("hexpire", -6, COUNTED_FIELDS, FieldExpiryCommands.hexpire(EX)),
-          writing("hpexpire", -6, COUNTED_FIELDS, FieldExpiryCommands.hexpire(PX)),
-          writing("hexpireat", -6, COUNTED_FIELDS, FieldExpiryCommands.hexpire(EXAT)),
-          writing("hpexpireat", -6, COUNTED_FIELDS, FieldExpiryCommands.hexpire(PXAT)),
-          reading("httl", -5, COUNTED_FIELDS, checkedOnMiss(FieldExpiryCommands.httl(EX))),
-          reading("hpttl", -5, COUNTED_FIELDS, checkedOnMiss(FieldExpiryCommands.httl(PX))),
-          reading("hexpiretime", -5, COUNTED_FIELDS, checkedOnMiss(FieldExpiryCommands.httl(EXAT))),
-          reading(
-              "hpexpiretime", -5, COUNTED_FIELDS, checkedOnMiss(FieldExpiryCommands.httl(PXAT))),
+          plain(reading("get", 2, FIRST, VALUES, StringCommands::get)),
+          reading("mget", -2, ALL, VALUES, StringCommands::mget),
+          plain(reading("strlen", 2, FIRST, VALUES, StringCommands::strlen)),
+          plain(reading("getrange", 4, FIRST, VALUES, StringCommands::getrange)),
+          inOneStep(writing("getex", -2, FIRST, VALUES, StringCommands::getex)),
+          plainIf(
+              StringCommands::isPlainSet, writing("set", -3, FIRST, VALUES, StringCommands::set)),
+          plain(writing("setex", 4, FIRST, NOTHING, StringCommands.setex(EX))),
+          plain(writing("psetex", 4, FIRST, NOTHING, StringCommands.setex(PX))),
+          writing("mset", -3, EVERY_OTHER, NOTHING, StringCommands::mset),
+          inOneStep(writing("msetnx", -3, EVERY_OTHER, VALUES, StringCommands::msetnx)),
+          inOneStep(writing("setnx", 3, FIRST, VALUES, StringCommands::setnx)),
+          inOneStep(writing("getset", 3, FIRST, VALUES, StringCommands::getset)),
+          inOneStep(writing("getdel", 2, FIRST, VALUES, StringCommands::getdel)),
+          inOneStep(writing("delifeq", 3, FIRST, VALUES, StringCommands::delifeq)),
+          inOneStep(writing("append", 3, FIRST, VALUES, StringCommands::append)),
+          inOneStep(writing("incr", 2, FIRST, VALUES, CounterCommands.incr(1))),
+          inOneStep(writing("incrby", 3, FIRST, VALUES, CounterCommands.incr(1))),
+          inOneStep(writing("decr", 2, FIRST, VALUES, CounterCommands.incr(-1))),
+          inOneStep(writing("decrby", 3, FIRST, VALUES, CounterCommands.incr(-1))),
+          inOneStep(writing("incrbyfloat", 3, FIRST, VALUES, CounterCommands::incrbyfloat)),
+          inOneStep(writing("hincrby", 4, FIELD_PAIRS, VALUES, CounterCommands::hincrby)),
+          inOneStep(writing("hincrbyfloat", 4, FIELD_PAIRS, VALUES, CounterCommands::hincrbyfloat)),
+          reading("scan", -2, ANY, NOTHING, ListingCommands::scan),
+          reading("keys", 2, ANY, NOTHING, ListingCommands::keys),
+          reading("dbsize", 1, ANY, NOTHING, ListingCommands::dbsize),
+          writing("flushdb", -1, ANY, NOTHING, ListingCommands::flushdb),
+          writing("flushall", -1, ANY, NOTHING, ListingCommands::flushall),
+          writing("rename", 3, ALL, NOTHING, KeyCommands::rename),
+          inOneStep(writing("persist", 2, FIRST, SMALL_MAP, KeyCommands::persist)),
+          writing("del", -2, ALL, SMALL_MAP, KeyCommands::del),
+          writing("unlink", -2, ALL, SMALL_MAP, KeyCommands::del),
+          reading("exists", -2, ALL, NOTHING, KeyCommands::exists),
+          reading("touch", -2, ALL, NOTHING, KeyCommands::exists),
+          reading("type", 2, FIRST, NOTHING, KeyCommands::type),
+          inOneStep(writing("expire", -3, FIRST, SMALL_MAP, KeyCommands.expire(EX))),
+          inOneStep(writing("pexpire", -3, FIRST, SMALL_MAP, KeyCommands.expire(PX))),
+          inOneStep(writing("expireat", -3, FIRST, SMALL_MAP, KeyCommands.expire(EXAT))),
+          inOneStep(writing("pexpireat", -3, FIRST, SMALL_MAP, KeyCommands.expire(PXAT))),
+          reading("ttl", 2, FIRST, NOTHING, KeyCommands.ttl(EX)),
+          reading("pttl", 2, FIRST, NOTHING, KeyCommands.ttl(PX)),
+          reading("expiretime", 2, FIRST, NOTHING, KeyCommands.ttl(EXAT)),
+          reading("pexpiretime", 2, FIRST, NOTHING, KeyCommands.ttl(PXAT)),
+          inOneStep(reading("hget", 3, FIELDS, VALUES, checkedOnMiss(HashCommands::hget))),
+          inOneStep(reading("hmget", -3, FIELDS, VALUES, checkedOnMiss(HashCommands::hmget))),
+          inOneStep(reading("hstrlen", 3, FIELDS, VALUES, checkedOnMiss(HashCommands::hstrlen))),
+          inOneStep(reading("hexists", 3, FIELDS, NOTHING, checkedOnMiss(HashCommands::hexists))),
+          content("hlen", KeyType.HASH, WHOLE_MAP, HashCommands::size),
+          content("hgetall", KeyType.HASH, WHOLE_MAP.and(VALUES), HashCommands::hgetall),
+          content("hkeys", KeyType.HASH, WHOLE_MAP, HashCommands::hkeys),
+          content("hvals", KeyType.HASH, WHOLE_MAP.and(VALUES), HashCommands::hvals),
+          reading("hscan", -3, FIRST, VALUES, HashCommands.scan(KeyType.HASH)),
+          inOneStep(writing("hset", -4, FIELD_PAIRS, NOTHING, HashCommands::hset)),
+          inOneStep(writing("hmset", -4, FIELD_PAIRS, NOTHING, HashCommands::hmset)),
+          inOneStep(writing("hdel", -3, FIELDS, NOTHING, checkedOnMiss(HashCommands::hdel))),
+          inOneStep(writing("hsetnx", 4, FIELD_PAIRS, NOTHING, HashCommands::hsetnx)),
+          inOneStep(
+              writing(
+                  "hgetdel",
+                  -5,
+                  COUNTED_FIELDS,
+                  VALUES,
+                  checkedOnMiss(FieldExpiryCommands::hgetdel))),
+          inOneStep(
+              writing("hpersist", -5, COUNTED_FIELDS, NOTHING, FieldExpiryCommands::hpersist)),
+          inOneStep(writing("hsetex", -6, COUNTED_PAIRS, NOTHING, FieldExpiryCommands::hsetex)),
+          inOneStep(writing("hgetex", -5, COUNTED_FIELDS, VALUES, FieldExpiryCommands::hgetex)),
+          inOneStep(
+              writing("hexpire", -6, COUNTED_FIELDS, NOTHING, FieldExpiryCommands.hexpire(EX))),
+          inOneStep(
+              writing("hpexpire", -6, COUNTED_FIELDS, NOTHING, FieldExpiryCommands.hexpire(PX))),
+          inOneStep(
+              writing("hexpireat", -6, COUNTED_FIELDS, NOTHING, FieldExpiryCommands.hexpire(EXAT))),
+          inOneStep(
+              writing(
+                  "hpexpireat", -6, COUNTED_FIELDS, NOTHING, FieldExpiryCommands.hexpire(PXAT))),
+          inOneStep(
+              reading(
+                  "httl",
+                  -5,
+                  COUNTED_FIELDS,
+                  NOTHING,
+                  checkedOnMiss(FieldExpiryCommands.httl(EX)))),
+          inOneStep(
+              reading(
+                  "hpttl",
+                  -5,
+                  COUNTED_FIELDS,
+                  NOTHING,
+                  checkedOnMiss(FieldExpiryCommands.httl(PX)))),
+          inOneStep(
+              reading(
+                  "hexpiretime",
+                  -5,
+                  COUNTED_FIELDS,
+                  NOTHING,
+                  checkedOnMiss(FieldExpiryCommands.httl(EXAT)))),
+          inOneStep(
+              reading(
+                  "hpexpiretime",
+                  -5,
+                  COUNTED_FIELDS,
+                  NOTHING,
+                  checkedOnMiss(FieldExpiryCommands.httl(PXAT)))),
+          inOneStep(writing("sadd", -3, FIELDS, NOTHING, SetCommands::sadd)),
+          inOneStep(writing("srem", -3, FIELDS, NOTHING, SetCommands::srem)),
+          inOneStep(writing("spop", -2, FIRST, SMALL_MAP, SetCommands::spop)),
+          inOneStep(reading("sismember", 3, FIELDS, NOTHING, SetCommands::sismember)),
+          inOneStep(reading("smismember", -3, FIELDS, NOTHING, SetCommands::smismember)),
+          content("scard", KeyType.SET, WHOLE_MAP, HashCommands::size),
+          content("smembers", KeyType.SET, WHOLE_MAP, SetCommands::smembers),
+          reading("sscan", -3, FIRST, VALUES, HashCommands.scan(KeyType.SET)),
           new Command.OfScript("eval", -3, ScriptCommands::eval),
           new Command.OfScript("evalsha", -3, ScriptCommands::eval),
           new Command.OfScript("eval_ro", -3, ScriptCommands::eval),
@@ -132,13 +184,23 @@ final class Commands {
     return Optional.ofNullable(BY_NAME.get(name));
   }
 
-  private static Command reading(
-      String name, int arity, Command.Keys keys, Command.Handler handler) {
-    return new Command.OfRecords(name, arity, keys, /* writes= */ false, handler);
+  private static Command.OfRecords reading(
+      String name, int arity, Command.Keys keys, Wanted wanted, Command.Handler handler) {
+    return new Command.OfRecords(name, arity, keys, /* writes= */ false, wanted, handler);
   }
 
-  private static Command writing(
-      String name, int arity, Command.Keys keys, Command.Handler handler) {
-    return new Command.OfRecords(name, arity, keys, /* writes= */ true, handler);
+  private static Command.OfRecords writing(
+      String name, int arity, Command.Keys keys, Wanted wanted, Command.Handler handler) {
+    return new Command.OfRecords(name, arity, keys, /* writes= */ true, wanted, handler);
+  }
+
+  private static Command plain(Command.OfRecords command) {
+    return plainIf((_, _) -> true, command);
+  }
+
+  private static Command content(
+      String name, KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
+    Command.Handler handler = AtomicCommands.ofContent(type, wanted, read);
+    return reading(name, 2, FIRST, wanted, type == KeyType.HASH ? checkedOnMiss(handler) : handler);
   }
 }

@@ -1,14 +1,29 @@
 package network.wcn.gateway.command;
 
 import java.util.function.Supplier;
+import network.wcn.client.OperationException;
 import network.wcn.gateway.resp.Reply;
+import org.jspecify.annotations.Nullable;
 
 /** Ends a command with an error reply. The texts are those of Redis, where it has the error. */
 final class ErrorReplyException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   ErrorReplyException(String text) {
-    super(text, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    this(text, null);
+  }
+
+  private ErrorReplyException(String text, @Nullable OperationException cause) {
+    super(text, cause, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+  }
+
+  /** Returns the error for an atomic write, which says whether that may still take effect. */
+  static ErrorReplyException ofAtomicWrite(OperationException failure) {
+    return new ErrorReplyException(
+        failure.kind() == OperationException.Kind.CLOSED
+            ? "UNKNOWN it is unknown whether the write was applied: the gateway is stopping"
+            : Action.Work.errorOf(failure, /* mayTakeEffect= */ false),
+        failure);
   }
 
   static ErrorReplyException syntax() {

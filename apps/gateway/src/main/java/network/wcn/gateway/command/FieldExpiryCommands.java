@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.gateway.resp.Reply;
@@ -30,12 +31,13 @@ final class FieldExpiryCommands {
       Reply done = store.isPast(wanted) ? DELETED : CHANGED;
       Hash hash = store.hash(arguments.key());
       return writeEach(
+          store,
           hash,
           names,
           (name, ofHash) -> {
             Optional<Boolean> isAllowed = condition.expire(hash.field(name), wanted, ofHash);
             if (isAllowed.orElse(false)) {
-              hash.ttl().markOwnTtl(name, wanted);
+              hash.markOwnTtl(name, wanted);
             }
             return isAllowed.map(is -> is ? done : Reply.of(0)).orElse(MISSING);
           });
@@ -46,6 +48,7 @@ final class FieldExpiryCommands {
     Expiration wanted = store.grant(Expiration.NEVER);
     Hash hash = store.hash(arguments.key());
     return writeEach(
+        store,
         hash,
         onlyFields(arguments),
         (name, ofHash) ->
@@ -62,13 +65,14 @@ final class FieldExpiryCommands {
         WriteOptions.read(store, arguments, 2, start, Set.of("persist"), 0).expiration();
     Hash hash = store.hash(arguments.key());
     return writeEach(
+        store,
         hash,
         names,
         (name, ofHash) -> {
           Optional<Bytes> value = hash.field(name).bytes();
           if (value.isPresent() && wanted.isPresent()) {
             hash.field(name).expire(MapTtl.limit(wanted.get(), ofHash));
-            hash.ttl().markOwnTtl(name, wanted.get());
+            hash.markOwnTtl(name, wanted.get());
           }
           return store.reply(value);
         });
@@ -77,7 +81,7 @@ final class FieldExpiryCommands {
   static Reply hgetdel(Store store, Arguments arguments) {
     Hash hash = store.hash(arguments.key());
     return forEach(
-        onlyFields(arguments), name -> store.reply(hash.field(name).atomically(Draft::take)));
+        store, onlyFields(arguments), name -> store.reply(hash.field(name).atomically(Cell::take)));
   }
 
   static Reply hsetex(Store store, Arguments arguments) {
@@ -87,25 +91,34 @@ final class FieldExpiryCommands {
         WriteOptions.read(
             store, arguments, 2, start, Set.of("nx", "xx", "fnx", "fxx", "keepttl"), 0);
     Map<Bytes, Bytes> fields = arguments.pairs(start + 2);
-    if (options.has("nx")
-        || options.has("xx")
-        || (fields.size() > 1 && (options.has("fnx") || options.has("fxx")))) {
-      throw Unsupported.CONDITION.refusalOf("this condition");
-    }
     Hash hash = store.hash(arguments.key());
-    return hash.ttl()
-        .write(
-            fields.keySet(),
-            ofHash -> {
-              Expiration wanted =
-                  MapTtl.limit(options.expiration().orElseGet(store::defaultExpiration), ofHash);
-              List<Boolean> stored =
-                  Store.inParallel(
-                      fields.entrySet(),
-                      pair ->
-                          set(hash, pair.getKey(), new Value(pair.getValue(), wanted), options));
-              return Reply.of(stored.contains(true));
-            });
+    if (!allowsAll(hash, fields.keySet(), options)) {
+      return Reply.of(false);
+    }
+    return hash.write(
+        fields.keySet(),
+        ofHash -> {
+          Expiration wanted =
+              MapTtl.limit(options.expiration().orElseGet(store::defaultExpiration), ofHash);
+          List<Boolean> stored =
+              store.each(
+                  fields.entrySet(),
+                  pair -> set(hash, pair.getKey(), new Value(pair.getValue(), wanted), options));
+          return Reply.of(stored.contains(true));
+        });
+  }
+
+  /** Checks the conditions that concern the whole hash, or several fields together. */
+  private static boolean allowsAll(Hash hash, Set<Bytes> names, WriteOptions options) {
+    boolean isOfKey = options.has("nx") || options.has("xx");
+    if (!isOfKey && (names.size() == 1 || !(options.has("fnx") || options.has("fxx")))) {
+      return true;
+    }
+    if (!(hash instanceof DraftHash(MapDraft map, _))) {
+      throw Unsupported.NO_ATOMIC_KEYS.refusalOf("this condition");
+    }
+    return !(isOfKey && options.has(map.exists() ? "nx" : "xx"))
+        && names.stream().noneMatch(name -> options.has(map.field(name).exists() ? "fnx" : "fxx"));
   }
 
   /** Returns whether the options allow it. */
@@ -113,10 +126,11 @@ final class FieldExpiryCommands {
     Cell field = hash.field(name);
     if (options.flags().isEmpty()) {
       field.set(value);
-    } else if (!field.atomically(draft -> options.set(draft, value.bytes(), value.expiration()))) {
+    } else if (!field.atomically(
+        draft -> options.ofField().set(draft, value.bytes(), value.expiration()))) {
       return false;
     }
-    options.expiration().ifPresent(wanted -> hash.ttl().markOwnTtl(name, wanted));
+    options.expiration().ifPresent(wanted -> hash.markOwnTtl(name, wanted));
     return true;
   }
 
@@ -124,8 +138,9 @@ final class FieldExpiryCommands {
     return (store, arguments) -> {
       List<Bytes> names = onlyFields(arguments);
       Hash hash = store.hash(arguments.key());
-      Expiration ofHash = hash.ttl().read();
+      Expiration ofHash = hash.ownExpiration();
       return forEach(
+          store,
           names,
           name ->
               form.show(
@@ -136,15 +151,15 @@ final class FieldExpiryCommands {
 
   /** {@code step} gets a field's name, and the expiration of the whole hash. */
   private static Reply writeEach(
-      Hash hash, List<Bytes> names, BiFunction<Bytes, Expiration, Reply> step) {
-    return hash.ttl().write(names, ofHash -> forEach(names, name -> step.apply(name, ofHash)));
+      Store store, Hash hash, List<Bytes> names, BiFunction<Bytes, Expiration, Reply> step) {
+    return hash.write(names, ofHash -> forEach(store, names, name -> step.apply(name, ofHash)));
   }
 
   /** Returns the reply for each field. If one is named twice, they take turns. */
-  private static Reply forEach(List<Bytes> names, Function<Bytes, Reply> replyOf) {
+  private static Reply forEach(Store store, List<Bytes> names, Function<Bytes, Reply> replyOf) {
     return new Reply.Array(
         Set.copyOf(names).size() == names.size()
-            ? Store.inParallel(names, replyOf)
+            ? store.each(names, replyOf)
             : names.stream().map(replyOf).toList());
   }
 

@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Function;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.gateway.resp.Reply;
 
 /** The commands of hashes, which are the network's maps; but for {@link FieldExpiryCommands}. */
@@ -28,7 +28,7 @@ final class HashCommands {
   static Reply hmget(Store store, Arguments arguments) {
     Hash hash = store.hash(arguments.key());
     return new Reply.Array(
-        Store.inParallel(arguments.from(2), name -> store.reply(hash.field(name).bytes())));
+        store.each(arguments.from(2), name -> store.reply(hash.field(name).bytes())));
   }
 
   static Reply hstrlen(Store store, Arguments arguments) {
@@ -39,8 +39,8 @@ final class HashCommands {
     return Reply.of(field(store, arguments).expiration().isPresent());
   }
 
-  static Reply hlen(Store store, Arguments arguments) {
-    return Reply.of(store.hash(arguments.key()).size());
+  static Reply size(Store store, HashContent content) {
+    return Reply.of(content.size());
   }
 
   static Reply hset(Store store, Arguments arguments) {
@@ -58,7 +58,11 @@ final class HashCommands {
       Store store, Arguments arguments, BiFunction<Cell, Expiration, Reply> write) {
     return store
         .hash(arguments.key())
-        .write(List.of(arguments.at(2)), ifNew -> write.apply(field(store, arguments), ifNew));
+        .write(
+            List.of(arguments.at(2)),
+            ofHash ->
+                write.apply(
+                    field(store, arguments), MapTtl.limit(store.defaultExpiration(), ofHash)));
   }
 
   static Reply hsetnx(Store store, Arguments arguments) {
@@ -67,7 +71,7 @@ final class HashCommands {
         arguments,
         (field, ifNew) ->
             field.atomically(draft -> {
-              boolean isNew = draft.get().isEmpty();
+              boolean isNew = !draft.findsToChange();
               if (isNew) {
                 draft.set(new Value(arguments.at(3), ifNew));
               }
@@ -79,52 +83,47 @@ final class HashCommands {
     return Reply.of(store.hash(arguments.key()).deleteAll(Set.copyOf(arguments.from(2))));
   }
 
-  static Reply hgetall(Store store, Arguments arguments) {
-    return new Reply.Pairs(all(store, arguments.key(), HashCommands::fieldAndValue));
-  }
-
-  static Reply hkeys(Store store, Arguments arguments) {
-    return new Reply.Array(all(store, arguments.key(), entry -> List.of(entry.field())));
-  }
-
-  static Reply hvals(Store store, Arguments arguments) {
-    return new Reply.Array(all(store, arguments.key(), entry -> List.of(entry.record().value())));
-  }
-
-  private static List<Bytes> fieldAndValue(MapEntry entry) {
-    return List.of(entry.field(), entry.record().value());
-  }
-
-  private static List<Reply> all(Store store, Bytes key, Function<MapEntry, List<Bytes>> parts) {
+  static Reply hgetall(Store store, HashContent hash) {
     List<Reply> replies = new ArrayList<>();
-    store.hash(key).forEachPage(page -> replies.addAll(replies(store, page, parts)));
-    return replies;
+    hash.forEach((name, value) -> replies.addAll(List.of(store.reply(name), store.reply(value))));
+    return new Reply.Pairs(replies);
   }
 
-  private static List<Reply> replies(
-      Store store, List<MapEntry> entries, Function<MapEntry, List<Bytes>> parts) {
-    return entries.stream()
-        .flatMap(entry -> parts.apply(entry).stream())
-        .map(store::reply)
-        .toList();
+  static Reply hkeys(Store store, HashContent hash) {
+    List<Reply> replies = new ArrayList<>();
+    hash.forEachName(name -> replies.add(store.reply(name)));
+    return new Reply.Array(replies);
   }
 
-  static Reply hscan(Store store, Arguments arguments) {
-    store.hash(arguments.key()).requireType();
-    Optional<Bytes> after = position(store, arguments);
-    ScanOptions options = ScanOptions.read(arguments, 3);
-    Bytes key = arguments.key();
-    MapPage page = store.hash(key).page(options.count(), after);
-    long cursor = page.hasNext() ? store.cursors().add(key, page.entries().getLast().field()) : 0;
-    List<MapEntry> matching =
-        page.entries().stream().filter(entry -> options.match().matches(entry.field())).toList();
-    return Reply.array(
-        Reply.of(Long.toString(cursor)),
-        new Reply.Array(
-            replies(
-                store,
-                matching,
-                entry -> options.hasValues() ? fieldAndValue(entry) : List.of(entry.field()))));
+  static Reply hvals(Store store, HashContent hash) {
+    List<Reply> replies = new ArrayList<>();
+    hash.forEach((_, value) -> replies.add(store.reply(value)));
+    return new Reply.Array(replies);
+  }
+
+  /** Returns the handler of {@code HSCAN} or {@code SSCAN}. */
+  static Command.Handler scan(KeyType type) {
+    return (store, arguments) -> {
+      HashContent content = AtomicCommands.pagesOf(type, store, arguments);
+      Optional<Bytes> after = position(store, arguments);
+      ScanOptions options = ScanOptions.read(arguments, 3);
+      MapPage page = content.page(options.count(), after);
+      long cursor =
+          page.hasNext()
+              ? store.cursors().add(arguments.key(), page.entries().getLast().field())
+              : 0;
+      boolean hasValues = type == KeyType.HASH && options.hasValues();
+      List<Reply> matching =
+          page.entries().stream()
+              .filter(entry -> options.match().matches(entry.field()))
+              .flatMap(entry ->
+                  hasValues
+                      ? Stream.of(entry.field(), entry.record().value())
+                      : Stream.of(entry.field()))
+              .map(store::reply)
+              .toList();
+      return Reply.array(Reply.of(Long.toString(cursor)), new Reply.Array(matching));
+    };
   }
 
   private static Optional<Bytes> position(Store store, Arguments arguments) {

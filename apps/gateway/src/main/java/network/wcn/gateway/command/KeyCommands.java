@@ -3,112 +3,93 @@ package network.wcn.gateway.command;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
-import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
-/**
- * The commands that take a key of any {@link KeyType}. If it has both, they take the string, and
- * deletions take both.
- */
+/** The commands that take a {@link Key} of any type. */
 final class KeyCommands {
   private KeyCommands() {}
 
   static Reply del(Store store, Arguments arguments) {
-    return Reply.of(Store.count(Set.copyOf(arguments.from(1)), key -> delete(store, key)));
+    return Reply.of(store.count(Set.copyOf(arguments.from(1)), key -> delete(store, key)));
   }
 
   /** Returns whether there was anything. */
   @CanIgnoreReturnValue
   private static boolean delete(Store store, Bytes key) {
-    return store
-        .possibleHash(key)
-        .map(hash -> hash.delete(/* withString= */ true))
-        .orElseGet(() -> store.string(key).atomically(Draft::take).isPresent());
+    return store.update(key, Wanted.SMALL_MAP, step -> step.key(key).delete());
   }
 
   static Reply exists(Store store, Arguments arguments) {
-    return Reply.of(Store.count(arguments.from(1), key -> KeyType.of(store, key).isPresent()));
+    return Reply.of(store.count(arguments.from(1), key -> typeOf(store, key).isPresent()));
   }
 
   static Reply type(Store store, Arguments arguments) {
-    return new Reply.Status(KeyType.of(store, arguments.key()).map(KeyType::word).orElse("none"));
+    return new Reply.Status(typeOf(store, arguments.key()).map(KeyType::word).orElse("none"));
+  }
+
+  private static Optional<KeyType> typeOf(Store store, Bytes key) {
+    return store.read(key, Wanted.NOTHING, step -> step.key(key).type());
   }
 
   static Command.Handler expire(TimeForm form) {
     return (store, arguments) -> {
       ExpiryCondition condition = ExpiryCondition.read(store, arguments, 3, arguments.count());
-
+      Expiration wanted = form.read(store, arguments, 2, Long.MIN_VALUE);
+      Key key = store.key(arguments.key());
       return Reply.of(
-          expire(
-              store, arguments.key(), form.read(store, arguments, 2, Long.MIN_VALUE), condition));
+          (condition.flags().isEmpty() && store.isPast(wanted))
+              ? key.delete()
+              : key.expire(wanted, condition));
     };
-  }
-
-  private static boolean expire(
-      Store store, Bytes key, Expiration wanted, ExpiryCondition condition) {
-    if (condition.flags().isEmpty() && store.isPast(wanted)) {
-      return delete(store, key);
-    }
-    Optional<Hash> hash = store.possibleHash(key);
-    if (hash.isEmpty() || !condition.flags().isEmpty()) {
-      Optional<Boolean> ofString = condition.expire(store.string(key), wanted, Expiration.NEVER);
-      if (ofString.isPresent() || hash.isEmpty()) {
-        return ofString.orElse(false);
-      }
-    }
-    Pipeline call = store.records().pipeline();
-    Supplier<Boolean> isString = call.exists(hash.get().string());
-    Supplier<Boolean> isHash = hash.get().exists(call.ifAbsent());
-    Supplier<Expiration> old = hash.get().ttl().readToChange(call);
-    call.run();
-    boolean isAllowed =
-        isString.get()
-            ? condition.flags().isEmpty()
-            : isHash.get() && condition.allows(old.get(), wanted);
-    if (isAllowed && isString.get()) {
-      store.string(key).expire(wanted);
-    } else if (isAllowed) {
-      hash.get().ttl().change(old.get(), wanted);
-    }
-    return isAllowed;
   }
 
   static Reply persist(Store store, Arguments arguments) {
     return Reply.of(
-        expire(store, arguments.key(), store.grant(Expiration.NEVER), ExpiryCondition.HAS_TTL));
+        store.key(arguments.key()).expire(store.grant(Expiration.NEVER), ExpiryCondition.HAS_TTL));
   }
 
   static Command.Handler ttl(TimeForm form) {
-    return (store, arguments) ->
-        form.show(
-            store
-                .string(arguments.key())
-                .expiration()
-                .or(() -> store.possibleHash(arguments.key()).flatMap(Hash::expiration)),
-            store.nowUnixMillis());
+    return (store, arguments) -> {
+      Bytes key = arguments.key();
+      try {
+        return store.read(
+            key,
+            Wanted.leading(1),
+            step -> form.show(step.key(key).expiration(), step.nowUnixMillis()));
+      } catch (KeyTooLargeException e) {
+        store.rethrowInStep(e);
+        return form.show(store.storedHash(key).lastExpiration(), store.nowUnixMillis());
+      }
+    };
   }
 
   /** The old key goes last, so a failure leaves both. */
   static Reply rename(Store store, Arguments arguments) {
-    store.requireNonAtomic("RENAME");
+    store.requireNonAtomic(Unsupported.NON_ATOMIC.refusal("rename"));
     Bytes from = arguments.key();
     Bytes to = arguments.at(2);
+    if (from.equals(to)) {
+      return typeOf(store, from).map(_ -> Reply.OK).orElseThrow(KeyCommands::noSuchKey);
+    }
     Optional<Value> string = store.string(from).get();
-    Optional<Hash> hash = store.possibleHash(from).filter(Hash::exists);
+    Optional<StoredHash> hash = Optional.of(store.storedHash(from)).filter(StoredHash::exists);
     if (string.isEmpty() && hash.isEmpty()) {
-      throw new ErrorReplyException("ERR no such key");
+      throw noSuchKey();
     }
-    if (!from.equals(to)) {
-      Cell target = store.string(to);
-      boolean _ = target.findsToChange();
-      string.ifPresentOrElse(target::set, target::delete);
-      store.hash(to).delete();
-      hash.ifPresent(fields -> fields.copyTo(store.hash(to)));
-      delete(store, from);
-    }
+    Cell target = store.string(to);
+    boolean _ = target.findsToChange();
+    string.ifPresentOrElse(target::set, target::delete);
+    store.storedHash(to).delete();
+    hash.ifPresent(fields -> fields.copyTo(store.storedHash(to)));
+    delete(store, from);
     return Reply.OK;
+  }
+
+  private static ErrorReplyException noSuchKey() {
+    return new ErrorReplyException("ERR no such key");
   }
 }

@@ -29,12 +29,19 @@ final class ListingCommands {
     KeyPage page = page(store, options.match(), options.count(), (int) cursor);
     Stream<KeyPage.Entry> wanted =
         page.keys().stream()
-            .filter(entry ->
-                options.type().stream()
-                    .allMatch((entry.isMap() ? KeyType.HASH : KeyType.STRING).word()::equals));
+            .filter(entry -> options.type().stream().allMatch(word -> hasType(store, entry, word)));
     return Reply.array(
         Reply.of(Integer.toString(page.cursor())),
         new Reply.Array(names(wanted).map(store::reply).toList()));
+  }
+
+  /** Only a map's header tells a set from a hash. */
+  private static boolean hasType(Store store, KeyPage.Entry entry, String word) {
+    if (!entry.isMap() || word.equals(KeyType.STRING.word())) {
+      return !entry.isMap() && word.equals(KeyType.STRING.word());
+    }
+    boolean isSet = store.hasAtomicKeys() && store.storedHash(entry.key()).head().isSet();
+    return word.equals((isSet ? KeyType.SET : KeyType.HASH).word());
   }
 
   static Reply keys(Store store, Arguments arguments) {
@@ -82,7 +89,7 @@ final class ListingCommands {
   private static void delete(Store store, KeyPage.Entry entry) {
     store.prepareWrite(entry.key());
     if (entry.isMap()) {
-      store.hash(entry.key()).delete();
+      store.storedHash(entry.key()).delete();
     } else if (store.string(entry.key()).findsToChange()) {
       store.string(entry.key()).delete();
     }

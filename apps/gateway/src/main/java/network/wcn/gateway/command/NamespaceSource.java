@@ -69,16 +69,19 @@ public final class NamespaceSource implements Source {
   /** Reads a small hash now. Any other is read later, page by page. */
   private Source prefetchHash(Store database, Bytes key) {
     Source later = consumer -> readHash(database, key, consumer);
-    Hash hash = database.hash(key);
+    StoredHash hash = database.storedHash(key);
     try {
       MapPage page = hash.page(SMALL_HASH_FIELDS, Optional.empty());
       if (page.hasNext() || page.entries().isEmpty()) {
         return later;
       }
       Item.Name name = new Item.Name(database.database().index(), key);
-      Expiration ofHash = hash.ttl().read();
-      return consumer ->
-          page.entries().forEach(entry -> consumer.accept(itemOf(name, ofHash, entry)));
+      StoredHash.Head head = hash.head();
+      return head.isSet()
+          ? later
+          : consumer ->
+              page.entries()
+                  .forEach(entry -> consumer.accept(itemOf(name, head.expiration(), entry)));
     } catch (UnreadableValueException _) {
       return later;
     }
@@ -100,8 +103,14 @@ public final class NamespaceSource implements Source {
 
   private void readHash(Store database, Bytes key, Consumer<Item> consumer) {
     Item.Name name = new Item.Name(database.database().index(), key);
-    Hash hash = database.hash(key);
-    Expiration ofHash = hash.ttl().read();
+    StoredHash hash = database.storedHash(key);
+    StoredHash.Head head = hash.head();
+    if (head.isSet()) {
+      report.skipped(
+          name, Optional.empty(), "only strings and hashes are copied, and this is a set");
+      return;
+    }
+    Expiration ofHash = head.expiration();
     boolean exists =
         hash.forEachPage(
             store.records().skippingUnreadable(e -> reportUnreadable(name, e)),

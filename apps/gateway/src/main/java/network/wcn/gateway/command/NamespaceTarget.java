@@ -5,13 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import network.wcn.client.OperationException;
-import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.record.Expiration;
+import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.copy.CopyReport;
 import network.wcn.gateway.copy.Item;
@@ -102,16 +100,10 @@ public final class NamespaceTarget implements Target {
   private void expireHash(Item.Name name, long unixMillis) {
     refusalOf(
             name,
-            database -> {
-              Hash hash = database.hash(name.key());
-              Pipeline call = database.records().pipeline();
-              Supplier<Boolean> exists = hash.exists(call);
-              Supplier<Expiration> old = hash.ttl().readToChange(call);
-              call.run();
-              if (exists.get()) {
-                hash.ttl().change(old.get(), database.grant(TimeForm.expirationAt(unixMillis)));
-              }
-            })
+            database ->
+                database
+                    .storedHash(name.key())
+                    .expire(() -> database.grant(TimeForm.expirationAt(unixMillis))))
         .ifPresent(reason -> report.skipped(name, Optional.empty(), "its TTL: " + reason));
   }
 
@@ -124,12 +116,22 @@ public final class NamespaceTarget implements Target {
       write.accept(store.in(new Database(name.database())));
       return Optional.empty();
     } catch (ErrorReplyException e) {
+      return Optional.of(
+          e.getCause() instanceof OperationException failure
+              ? reasonIfInvalid(failure)
+              : String.valueOf(e.getMessage()));
+    } catch (KeyTooLargeException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (OperationException e) {
-      if (e.kind() != OperationException.Kind.INVALID) {
-        throw e;
-      }
-      return Optional.of(String.valueOf(e.getMessage()));
+      return Optional.of(reasonIfInvalid(e));
     }
+  }
+
+  /** Any other failure concerns the network and not this key, so it ends the copy. */
+  private static String reasonIfInvalid(OperationException failure) {
+    if (failure.kind() != OperationException.Kind.INVALID) {
+      throw failure;
+    }
+    return String.valueOf(failure.getMessage());
   }
 }

@@ -59,7 +59,7 @@ final class ReservedKey {
     if (location().equals(unchanged)) {
       marker.set(new Value(COPYING, store.latestExpiration()));
       store.stringAt(unchanged).get().ifPresent(store.stringAt(escaped)::set);
-      new Hash(store, unchanged).copyTo(new Hash(store, escaped));
+      new StoredHash(store, unchanged).copyTo(new StoredHash(store, escaped));
     }
     marker.set(new Value(COPIED, store.latestExpiration()));
   }
@@ -69,10 +69,11 @@ final class ReservedKey {
     if (string.findsToChange()) {
       string.delete();
     }
-    new Hash(store, unchanged).delete();
+    new StoredHash(store, unchanged).delete();
   }
 
   private boolean exists(Bytes stored) {
-    return store.stringAt(stored).expiration().isPresent() || new Hash(store, stored).exists();
+    return store.stringAt(stored).expiration().isPresent()
+        || new StoredHash(store, stored).exists();
   }
 }

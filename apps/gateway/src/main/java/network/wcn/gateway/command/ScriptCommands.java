@@ -58,7 +58,7 @@ final class ScriptCommands {
         script,
         keys,
         !isReadOnly,
-        given -> new AtomicScript(given, isReadOnly || script.isReadOnly(), run).run(keys));
+        given -> AtomicScript.run(given, isReadOnly || script.isReadOnly(), run, keys));
   }
 
   Action script() {

@@ -1,11 +1,8 @@
 package network.wcn.gateway.command;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
@@ -14,38 +11,22 @@ import network.wcn.gateway.resp.Reply;
  * returned to the script. A refusal is thrown past it, so that {@code redis.pcall} cannot hide it.
  */
 final class ScriptHost implements Script.Host {
-  private final Store store;
   private final boolean isReadOnly;
-  private final Optional<Loaded> loaded;
+  private final Target target;
   private final long nowUnixMillis;
   private Database database;
-  private boolean hasUsedRecord;
 
-  /** The record that has been read for this run. */
-  record Loaded(ScriptRecord record, Draft draft, Expiration ofNewField) {}
-
-  /** Stops a run whose first record has not been read. */
-  static final class RecordNeededException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    private final transient ScriptRecord record;
-
-    RecordNeededException(ScriptRecord record) {
-      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
-      this.record = record;
-    }
-
-    ScriptRecord record() {
-      return record;
-    }
+  /** Runs a script's commands that use records. */
+  @FunctionalInterface
+  interface Target {
+    Reply run(Database database, Command.OfRecords command, Arguments arguments);
   }
 
-  /** If a record is loaded, {@code store} must consist of its draft. */
-  ScriptHost(Store store, boolean isReadOnly, Optional<Loaded> loaded) {
-    this.store = store;
+  /** {@code store} gives the time, and the database with which the script begins. */
+  ScriptHost(Store store, boolean isReadOnly, Target target) {
     this.database = store.database();
     this.isReadOnly = isReadOnly;
-    this.loaded = loaded;
+    this.target = target;
     this.nowUnixMillis = store.nowUnixMillis();
   }
 
@@ -84,7 +65,7 @@ final class ScriptHost implements Script.Host {
             () -> Unsupported.COMMAND.refusalSaying("Unknown command called from script" + shown));
   }
 
-  private static ErrorReplyException refusal(Unsupported cause, Arguments arguments) {
+  static ErrorReplyException refusal(Unsupported cause, Arguments arguments) {
     return cause.refusalOf(arguments.name().toUpperCase(Locale.ROOT) + " in this script");
   }
 
@@ -92,39 +73,6 @@ final class ScriptHost implements Script.Host {
     if (isReadOnly && command.writes()) {
       throw new ErrorReplyException("ERR Write commands are not allowed from read-only scripts.");
     }
-    ScriptRecord needed =
-        ScriptRecord.of(database, command, arguments)
-            .orElseThrow(() -> refusal(Unsupported.SCRIPT_SCOPE, arguments));
-    if (loaded.isEmpty() || !loaded.get().record.equals(needed)) {
-      throw hasUsedRecord
-          ? refusal(Unsupported.SCRIPT_SCOPE, arguments)
-          : new RecordNeededException(needed);
-    }
-    hasUsedRecord = true;
-    return needed.field().isPresent()
-        ? runOnField(loaded.get().draft, loaded.get().ofNewField, arguments)
-        : command.handler().run(store, arguments);
-  }
-
-  private static Reply runOnField(Draft field, Expiration ifNew, Arguments arguments) {
-    Optional<Bytes> old = field.bytes();
-    String name = arguments.name();
-    return switch (name) {
-      case "hget" -> Reply.orNil(old);
-      case "hmget" -> new Reply.Array(Collections.nCopies(arguments.count() - 2, Reply.orNil(old)));
-      case "hexists" -> Reply.of(old.isPresent());
-      case "hstrlen" -> Reply.of(old.map(Bytes::size).orElse(0));
-      case "hdel" -> Reply.of(field.take().isPresent());
-      case "hincrby" -> CounterCommands.hincrby(arguments).apply(field, ifNew);
-      case "hincrbyfloat" -> CounterCommands.hincrbyfloat(arguments).apply(field, ifNew);
-      case "hset", "hmset", "hsetnx" -> {
-        if (old.isEmpty() || !name.equals("hsetnx")) {
-          arguments.pairs(2).values().forEach(value -> field.set(new Value(value, ifNew)));
-        }
-        yield name.equals("hmset") ? Reply.OK : Reply.of(old.isEmpty());
-      }
-      // A field's TTL also depends on the TTL of its hash, which is another record.
-      default -> throw refusal(Unsupported.SCRIPT_SCOPE, arguments);
-    };
+    return target.run(database, command, arguments);
   }
 }

@@ -22,7 +22,9 @@ public record SingleCall(Pipeline call, Function<Store, Reply> reply) {
    * Never blocks.
    */
   static Optional<SingleCall> of(String command, Store store, Arguments arguments) {
-    if (arguments.count() < 2 || store.database().isReserved(arguments.key())) {
+    if (arguments.count() < 2
+        || store.hasLinearizableStrings()
+        || store.database().isReserved(arguments.key())) {
       return Optional.empty();
     }
     try {

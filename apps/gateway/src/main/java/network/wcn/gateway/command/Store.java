@@ -12,8 +12,13 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
+import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.record.TtlPolicy;
@@ -36,9 +41,34 @@ public final class Store {
    * @param shortensTtls whether a TTL above the network's maximum is capped instead of refused
    * @param allowsNonAtomic whether commands run that are atomic in Redis and cannot be here
    * @param separatesTypes whether a string and a hash may share a name, without {@code WRONGTYPE}
+   * @param hasLinearizableStrings whether plain reads and writes of strings are atomic steps too
    */
   public record Options(
-      Duration defaultTtl, boolean shortensTtls, boolean allowsNonAtomic, boolean separatesTypes) {}
+      Duration defaultTtl,
+      boolean shortensTtls,
+      boolean allowsNonAtomic,
+      boolean separatesTypes,
+      boolean hasLinearizableStrings) {
+    /** Makes options with which strings are read and written plainly. */
+    public Options(
+        Duration defaultTtl,
+        boolean shortensTtls,
+        boolean allowsNonAtomic,
+        boolean separatesTypes) {
+      this(defaultTtl, shortensTtls, allowsNonAtomic, separatesTypes, false);
+    }
+  }
+
+  /** Where commands find their key. */
+  private sealed interface Scope {}
+
+  private record Network() implements Scope {}
+
+  /** An atomic step on one key. */
+  private record OneKey(KeyDraft draft) implements Scope {}
+
+  /** A compare-and-set of one string, in a network without atomic keys. */
+  private record OneString(LegacyDraft draft) implements Scope {}
 
   /** What all commands of a user share. */
   private record Shared(
@@ -52,9 +82,7 @@ public final class Store {
   private final Shared shared;
   private final Database database;
   private final LongConsumer reserve;
-
-  /** In an atomic transaction: its one string. */
-  private final Optional<Draft> only;
+  private final Scope scope;
 
   /** Makes the store of a namespace; {@code clock} has the time of the network. */
   public Store(Records records, InstantSource clock, Options options) {
@@ -68,14 +96,14 @@ public final class Store {
             new AtomicBoolean()),
         Database.FIRST,
         _ -> {},
-        Optional.empty());
+        new Network());
   }
 
-  private Store(Shared shared, Database database, LongConsumer reserve, Optional<Draft> only) {
+  private Store(Shared shared, Database database, LongConsumer reserve, Scope scope) {
     this.shared = shared;
     this.database = database;
     this.reserve = reserve;
-    this.only = only;
+    this.scope = scope;
   }
 
   /** Returns whether {@code other} is the same database of the same user. */
@@ -84,22 +112,104 @@ public final class Store {
   }
 
   Store in(Database selected) {
-    return new Store(shared, selected, reserve, only);
+    return new Store(shared, selected, reserve, scope);
   }
 
   /** Returns this store for one command, which counts the memory of its reply in {@code meter}. */
   Store metered(LongConsumer meter) {
-    return new Store(shared, database, meter, only);
+    return new Store(shared, database, meter, scope);
+  }
+
+  /** Returns a store that has one key, and never blocks. Its caller counts the final reply. */
+  Store inStep(KeyDraft draft) {
+    return new Store(shared, database, _ -> {}, new OneKey(draft));
   }
 
   /** Returns a store that has one string and no hash, and never blocks. */
-  Store ofOnly(Draft string) {
-    return new Store(shared, database, reserve, Optional.of(string));
+  Store ofOnly(LegacyDraft string) {
+    return new Store(shared, database, reserve, new OneString(string));
   }
 
   /** Returns the argument of {@link #ofOnly}, if this is such a store. */
-  Optional<Draft> only() {
-    return only;
+  Optional<LegacyDraft> only() {
+    return scope instanceof OneString(var draft) ? Optional.of(draft) : Optional.empty();
+  }
+
+  boolean isInStep() {
+    return !(scope instanceof Network);
+  }
+
+  /** Returns whether {@link #read} and {@link #update} are atomic. */
+  boolean hasAtomicKeys() {
+    return scope instanceof OneKey || (!isInStep() && records().hasAtomicKeys());
+  }
+
+  boolean hasLinearizableStrings() {
+    return shared.options.hasLinearizableStrings;
+  }
+
+  /** Runs {@code steps} on a snapshot of {@code key}, if the network has atomic keys. */
+  <T> T read(Bytes key, Wanted wanted, Function<Store, T> steps) {
+    return beginsStep(wanted)
+        ? readAt(location(key), wanted, draft -> steps.apply(inStep(draft)))
+        : steps.apply(this);
+  }
+
+  /** Runs {@code steps} as one atomic update of {@code key}, if the network has atomic keys. */
+  <T> T update(Bytes key, Wanted wanted, Function<Store, T> steps) {
+    return beginsStep(wanted)
+        ? updateAt(location(key), wanted, draft -> steps.apply(inStep(draft)))
+        : steps.apply(this);
+  }
+
+  private boolean beginsStep(Wanted wanted) {
+    if (scope instanceof OneKey(KeyDraft draft)) {
+      draft.map().load(wanted.fields());
+    }
+    return !isInStep() && hasAtomicKeys();
+  }
+
+  /** Reads a key of the network, whichever database is selected. */
+  <T> T readAt(Bytes stored, Wanted wanted, Function<KeyDraft, T> steps) {
+    return records().key(stored).loading(wanted).read(steps);
+  }
+
+  <T> T updateAt(Bytes stored, Wanted wanted, Function<KeyDraft, T> steps) {
+    try {
+      return records().key(stored).loading(wanted).update(steps);
+    } catch (OperationException e) {
+      throw ErrorReplyException.ofAtomicWrite(e);
+    }
+  }
+
+  /** Inside a step, nothing can be done in several. */
+  void rethrowInStep(KeyTooLargeException e) {
+    if (isInStep()) {
+      throw e;
+    }
+  }
+
+  /** Runs the read of a string, as a step only if the operator has chosen so. */
+  <T> T readString(Bytes key, Function<Store, T> steps) {
+    return hasLinearizableStrings() ? read(key, Wanted.VALUES, steps) : steps.apply(this);
+  }
+
+  /** Stores a string, in a step only if the operator has chosen so, and returns it. */
+  Value setString(Bytes key, Value value) {
+    Function<Store, Value> write =
+        store -> {
+          store.string(key).set(value);
+          return value;
+        };
+    return hasLinearizableStrings() ? update(key, Wanted.NOTHING, write) : write.apply(this);
+  }
+
+  /** Counts the reply of {@link #read} or {@link #update}, unless it was counted as it was made. */
+  Reply counted(Reply reply) {
+    if (!isInStep() && hasAtomicKeys()) {
+      reserve.accept(Reply.heapBytes(reply));
+    }
+    return reply;
   }
 
   /** Counts memory that the reply holds. */
@@ -135,16 +245,40 @@ public final class Store {
 
   /** Time stands still during an atomic step, as in Redis. */
   long nowUnixMillis() {
-    return only.isPresent() ? only.get().nowUnixMillis() : shared.clock.millis();
+    return switch (scope) {
+      case Network _ -> shared.clock.millis();
+      case OneKey(KeyDraft draft) -> draft.nowUnixMillis();
+      case OneString(LegacyDraft draft) -> draft.nowUnixMillis();
+    };
+  }
+
+  Key key(Bytes key) {
+    return switch (scope) {
+      case Network _ ->
+          new LegacyKey(this, storedString(key), Optional.of(new LegacyHash(this, location(key))));
+      case OneKey(KeyDraft draft) -> new DraftKey(draft);
+      case OneString(LegacyDraft draft) -> new LegacyKey(this, draft, Optional.empty());
+    };
   }
 
   Cell string(Bytes key) {
-    return only.isPresent() ? only.get() : storedString(key);
+    return switch (scope) {
+      case Network _ -> storedString(key);
+      case OneKey(KeyDraft draft) ->
+          new DraftCell(draft.single(), Optional.of(draft.map()).filter(_ -> !separatesTypes()));
+      case OneString(LegacyDraft draft) -> draft;
+    };
   }
 
-  /** Returns the string for a command that answers {@code WRONGTYPE} if the key holds a hash. */
+  /**
+   * Returns the string for a command that answers {@code WRONGTYPE} if the key has another type.
+   */
   Cell checkedString(Bytes key) {
-    return only.isPresent() ? only.get() : storedString(key).typeChecked();
+    Cell string = string(key);
+    if (scope instanceof OneKey && string.isOfOtherType()) {
+      throw wrongType();
+    }
+    return string instanceof StoredCell stored ? stored.typeChecked() : string;
   }
 
   StoredCell storedString(Bytes key) {
@@ -157,7 +291,32 @@ public final class Store {
   }
 
   Hash hash(Bytes key) {
-    return new Hash(this, location(key));
+    return scope instanceof OneKey(KeyDraft draft)
+        ? checkedMap(draft, /* isSet= */ false)
+        : new LegacyHash(this, location(key));
+  }
+
+  /** Returns the set of a command, which only an atomic step has. */
+  DraftHash set(Arguments arguments) {
+    if (scope instanceof OneKey(KeyDraft draft)) {
+      return checkedMap(draft, /* isSet= */ true);
+    }
+    throw Unsupported.NO_ATOMIC_KEYS.refusal(arguments.name());
+  }
+
+  private DraftHash checkedMap(KeyDraft draft, boolean isSet) {
+    MapDraft map = draft.map();
+    if (map.isSet() != isSet && map.exists()) {
+      throw ErrorReplyException.wrongType();
+    }
+    if (!separatesTypes() && draft.single().exists() && !map.exists()) {
+      throw wrongType();
+    }
+    return new DraftHash(map, defaultExpiration());
+  }
+
+  StoredHash storedHash(Bytes key) {
+    return new StoredHash(this, location(key));
   }
 
   /** Returns the network's key for {@code key}. Only a {@link ReservedKey} costs reads. */
@@ -167,7 +326,7 @@ public final class Store {
 
   /** Must be called before {@code key} is changed. An atomic transaction has done so already. */
   void prepareWrite(Bytes key) {
-    if (only.isEmpty() && database.isReserved(key)) {
+    if (!isInStep() && database.isReserved(key)) {
       new ReservedKey(this, key).prepareWrite();
     }
   }
@@ -188,11 +347,6 @@ public final class Store {
           "A command was refused because its key has the other type (WRONGTYPE). If a program uses one name for both a string and a hash, as 0.4.0 allowed, set GATEWAY_SEPARATE_TYPES=true");
     }
     return ErrorReplyException.wrongType();
-  }
-
-  /** Returns the hash that a command for any type has to look at, too. */
-  Optional<Hash> possibleHash(Bytes key) {
-    return only.isPresent() ? Optional.empty() : Optional.of(hash(key));
   }
 
   boolean isPast(Expiration expiration) {
@@ -227,10 +381,10 @@ public final class Store {
                     + TimeToLive.describe(records().maxTtl())));
   }
 
-  /** Refuses {@code subject} unless what is not atomic here is allowed. */
-  void requireNonAtomic(String subject) {
+  /** Throws {@code refusal} unless what is not atomic here is allowed. */
+  void requireNonAtomic(ErrorReplyException refusal) {
     if (!shared.options.allowsNonAtomic) {
-      throw Unsupported.NON_ATOMIC.refusalOf(subject);
+      throw refusal;
     }
   }
 
@@ -252,8 +406,13 @@ public final class Store {
             });
   }
 
-  /** Returns for how many names a blocking call is true. */
-  static int count(Collection<Bytes> names, Predicate<Bytes> call) {
-    return Collections.frequency(inParallel(names, call::test), true);
+  /** Returns what a call gives for each name: in parallel, unless this store is in memory. */
+  <N, T> List<T> each(Collection<N> names, Function<N, T> call) {
+    return isInStep() ? names.stream().map(call).toList() : inParallel(names, call);
+  }
+
+  /** Returns for how many names a call is true. */
+  int count(Collection<Bytes> names, Predicate<Bytes> call) {
+    return Collections.frequency(each(names, call::test), true);
   }
 }

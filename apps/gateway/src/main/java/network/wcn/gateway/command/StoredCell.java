@@ -35,7 +35,9 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
   Supplier<Optional<Value>> get(Pipeline call) {
     Supplier<Optional<LiveRecord>> string = call.get(record);
     Supplier<Boolean> isHash =
-        refusesHash ? new Hash(store, record.key().key()).exists(call.ifAbsent()) : () -> false;
+        refusesHash
+            ? new StoredHash(store, record.key().key()).exists(call.ifAbsent())
+            : () -> false;
     return () -> {
       Optional<Value> value = string.get().map(Value::of);
       if (value.isEmpty() && isHash.get()) {
@@ -46,8 +48,8 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
   }
 
   /** Returns it as an atomic step would find it now. */
-  Draft draft() {
-    return new Draft(record.get(), /* isHash= */ false, store.nowUnixMillis());
+  LegacyDraft draft() {
+    return new LegacyDraft(record.get(), /* isHash= */ false, store.nowUnixMillis());
   }
 
   @Override
@@ -96,7 +98,17 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
   }
 
   @Override
-  public <T> T atomically(Function<Draft, T> steps) {
+  public boolean isOfOtherType() {
+    return false;
+  }
+
+  @Override
+  public <T> T atomically(Function<Cell, T> steps) {
+    return compareAndSet(steps);
+  }
+
+  /** Runs {@code steps} by a compare-and-set of this record alone. */
+  <T> T compareAndSet(Function<? super LegacyDraft, T> steps) {
     AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     try {
       var _ =
@@ -104,15 +116,13 @@ record StoredCell(Store store, RecordHandle record, boolean refusesHash) impleme
             if (isMap && refusesHash) {
               throw store.wrongType();
             }
-            Draft draft = new Draft(read, isMap && !store.separatesTypes(), store.nowUnixMillis());
+            LegacyDraft draft =
+                new LegacyDraft(read, isMap && !store.separatesTypes(), store.nowUnixMillis());
             result.set(Optional.of(steps.apply(draft)));
             return draft.change();
           });
     } catch (OperationException e) {
-      throw new ErrorReplyException(
-          e.kind() == OperationException.Kind.CLOSED
-              ? "UNKNOWN it is unknown whether the write was applied: the gateway is stopping"
-              : Action.Work.errorOf(e, /* mayTakeEffect= */ false));
+      throw ErrorReplyException.ofAtomicWrite(e);
     }
     return result.get().orElseThrow();
   }

@@ -22,7 +22,12 @@ final class StringCommands {
 
   static Reply mget(Store store, Arguments arguments) {
     return new Reply.Array(
-        Store.inParallel(arguments.from(1), key -> store.reply(store.string(key).bytes())));
+        store.each(
+            arguments.from(1),
+            key -> {
+              Optional<Bytes> value = store.readString(key, step -> step.string(key).bytes());
+              return store.reply(value);
+            }));
   }
 
   static Reply strlen(Store store, Arguments arguments) {
@@ -54,27 +59,47 @@ final class StringCommands {
   static Reply set(Store store, Arguments arguments) {
     WriteOptions options = optionsOfSet(store, arguments);
     Expiration expiration = options.expiration().orElseGet(store::defaultExpiration);
-    Cell string =
-        options.flags().equals(Set.of("nx"))
-            ? store.string(arguments.key())
-            : store.checkedString(arguments.key());
+    Bytes key = arguments.key();
     if (options.flags().isEmpty()) {
-      string.set(new Value(arguments.at(2), expiration));
+      store.string(key).set(new Value(arguments.at(2), expiration));
       return Reply.OK;
     }
+    boolean readsValue = options.has("get") || options.compared().isPresent();
+    boolean takesAnyType =
+        !readsValue && (store.hasAtomicKeys() || options.flags().equals(Set.of("nx")));
+    return (takesAnyType ? store.string(key) : store.checkedString(key))
+        .atomically(draft -> {
+          Optional<Bytes> old = options.has("get") ? draft.bytes() : Optional.empty();
+          boolean isSet =
+              draft.isOfOtherType()
+                  ? replacesOtherType(store, arguments, options, expiration)
+                  : options.set(draft, arguments.at(2), expiration);
+          if (options.has("get")) {
+            return Reply.orNil(old);
+          }
+          return isSet ? Reply.OK : Reply.Nil.INSTANCE;
+        });
+  }
 
-    return string.atomically(draft -> {
-      Optional<Bytes> old = draft.bytes();
-      Reply done =
-          !draft.isHash() && options.set(draft, arguments.at(2), expiration)
-              ? Reply.OK
-              : Reply.Nil.INSTANCE;
-      return options.has("get") ? Reply.orNil(old) : done;
-    });
+  private static boolean replacesOtherType(
+      Store store, Arguments arguments, WriteOptions options, Expiration unlessKept) {
+    if (options.has("nx")) {
+      return false;
+    }
+    Optional<Expiration> kept =
+        options.has("keepttl") ? store.key(arguments.key()).expiration() : Optional.empty();
+    store
+        .string(arguments.key())
+        .set(new Value(arguments.at(2), kept.filter(Expiration::isExplicit).orElse(unlessKept)));
+    return true;
   }
 
   private static WriteOptions optionsOfSet(Store store, Arguments arguments) {
     return WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
+  }
+
+  static boolean isPlainSet(Store store, Arguments arguments) {
+    return optionsOfSet(store, arguments).flags().isEmpty();
   }
 
   /** Returns what a {@code SET} stores, unless it depends on the old value. */
@@ -103,7 +128,7 @@ final class StringCommands {
   }
 
   static Reply getdel(Store store, Arguments arguments) {
-    return Reply.orNil(store.checkedString(arguments.key()).atomically(Draft::take));
+    return Reply.orNil(store.checkedString(arguments.key()).atomically(Cell::take));
   }
 
   static Reply delifeq(Store store, Arguments arguments) {
@@ -141,9 +166,10 @@ final class StringCommands {
 
   static Reply mset(Store store, Arguments arguments) {
     Expiration expiration = store.defaultExpiration();
-    Store.forEach(
-        arguments.pairs(1).entrySet(),
-        pair -> store.string(pair.getKey()).set(new Value(pair.getValue(), expiration)));
+    var _ =
+        store.each(
+            arguments.pairs(1).entrySet(),
+            pair -> store.setString(pair.getKey(), new Value(pair.getValue(), expiration)));
     return Reply.OK;
   }
 }

@@ -9,20 +9,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 
 /**
- * What one connection has watched and queued. If all of it concerns one string, {@code EXEC} is one
- * conditional write. Anything else runs step by step, where that is allowed. Not safe for use by
- * several threads.
+ * What one connection has watched and queued. If all of it concerns one key, {@code EXEC} is one
+ * atomic step. Anything else runs step by step, where that is allowed. Not safe for use by several
+ * threads.
  */
 final class Transaction {
   /** The memory of a word beside its bytes. */
   private static final int WORD_OVERHEAD_BYTES = 128;
 
   private static final long MAX_BYTES = 32 << 20;
-  private static final String SEVERAL_RECORDS = "a transaction on a hash or on several keys";
+  private static final String SEVERAL_KEYS = "a transaction on several keys";
+  private static final String ON_HASH = "a transaction on a hash";
   private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
 
   /** The replies of these commands are much larger than their requests, so they count extra. */
@@ -31,10 +34,9 @@ final class Transaction {
   private static final int DESCRIPTION_BYTES = Script.MAX_SOURCE_BYTES;
 
   /** A watched key, with its version once that has been read. */
-  private record Watched(
-      Store store, Bytes key, CompletableFuture<Optional<Draft.Version>> version) {
-    boolean isUnchanged(Draft now) {
-      return version.isDone() && version.resultNow().equals(now.versionRead());
+  private record Watched(Store store, Bytes key, CompletableFuture<Optional<KeyVersion>> version) {
+    boolean isUnchangedIn(Store now) {
+      return version.isDone() && version.resultNow().equals(versionOf(now, key));
     }
   }
 
@@ -94,17 +96,39 @@ final class Transaction {
   private void refuseEarly(Command.OfRecords command, Arguments arguments) {
     List<Bytes> keys = command.keys().keysIn(arguments);
     firstKey = firstKey.or(() -> keys.stream().findFirst());
-    if (keys.size() == 1
-        && keys.contains(firstKey.orElseThrow())
-        && !command.name().startsWith("h")) {
+    boolean isOneKey = keys.size() == 1 && keys.contains(firstKey.orElseThrow());
+    if (isOneKey && (session.store().hasAtomicKeys() || !isOfHash(command.name()))) {
       return;
     }
     try {
-      session.store().requireNonAtomic(SEVERAL_RECORDS);
+      requireNonAtomic(session.store(), isOneKey);
     } catch (ErrorReplyException e) {
       abortError = Optional.of(ABORTED + e.getMessage());
       throw e;
     }
+  }
+
+  /** The commands of hashes are those that begin with an H. */
+  private static boolean isOfHash(String command) {
+    return command.startsWith("h");
+  }
+
+  private static void requireNonAtomic(Store store, boolean isOneKey) {
+    if (!isOneKey) {
+      store.requireNonAtomic(Unsupported.NON_ATOMIC.refusalOf(SEVERAL_KEYS));
+    } else if (store.hasAtomicKeys()) {
+      store.requireNonAtomic(
+          Unsupported.NON_ATOMIC.refusalSaying(
+              "this transaction is not supported: " + Unsupported.KEY_SIZE.reason()));
+    } else {
+      store.requireNonAtomic(
+          Unsupported.NON_ATOMIC.refusalSaying(
+              ON_HASH + " is not supported: " + Unsupported.NO_ATOMIC_KEYS.reason()));
+    }
+  }
+
+  private static Optional<KeyVersion> versionOf(Store store, Bytes key) {
+    return store.read(key, Wanted.VALUES, step -> step.key(key).version());
   }
 
   private void count(Arguments arguments) {
@@ -164,16 +188,7 @@ final class Transaction {
         /* writes= */ false,
         session.store(),
         store -> {
-          Store.forEach(
-              added,
-              each -> {
-                Optional<Draft.Version> version =
-                    store.storedString(each.key).draft().versionRead();
-                if (version.isEmpty() && store.hash(each.key).exists()) {
-                  throw Unsupported.CONDITION.refusalOf("WATCH of a hash");
-                }
-                each.version.complete(version);
-              });
+          Store.forEach(added, each -> each.version.complete(versionOf(store, each.key)));
           return Reply.OK;
         });
   }
@@ -190,7 +205,7 @@ final class Transaction {
       throw new ErrorReplyException(error.get());
     }
     AtomicBoolean hasRun = new AtomicBoolean();
-    Run run = new Run(conditions, session.actionsOf(commands, hasRun::get));
+    Run run = new Run(conditions, session.actionsOf(commands, hasRun::get), wantedBy(commands));
     Store first = run.work().map(Action.Work::store).findFirst().orElseGet(session::store);
     return new Action.Work(
         arguments.name(),
@@ -205,7 +220,17 @@ final class Transaction {
         });
   }
 
-  private record Run(List<Watched> watched, List<Action> queued) {
+  private static Wanted wantedBy(List<Queued> commands) {
+    return Wanted.allOf(
+        commands.stream()
+            .map(each ->
+                each.command instanceof Command.OfRecords ofRecords
+                    ? ofRecords.wantedFor(each.arguments)
+                    : Wanted.NOTHING)
+            .toList());
+  }
+
+  private record Run(List<Watched> watched, List<Action> queued, Wanted wanted) {
     private Stream<Action.Work> work() {
       return queued.stream().filter(Action.Work.class::isInstance).map(Action.Work.class::cast);
     }
@@ -220,40 +245,55 @@ final class Transaction {
     }
 
     Reply on(Store store) {
-      if (isOfOneString(store)) {
+      boolean isOneKey = isOfOneKey(store);
+      if (isOneKey && store.hasAtomicKeys()) {
+        try {
+          Wanted all = watched.isEmpty() ? wanted : wanted.and(Wanted.VALUES);
+          return store.counted(store.update(keys().getFirst(), all, this::inStep));
+        } catch (KeyTooLargeException _) {
+          // It can only run command by command.
+        }
+      } else if (isOneKey && isOfString(store)) {
         return store
-            .string(keys().getFirst())
-            .atomically(draft ->
-                watched.stream().allMatch(each -> each.isUnchanged(draft))
-                    ? replies(work ->
-                        ErrorReplyException.replyUnlessRefused(
-                            () -> work.steps().apply(store.ofOnly(draft))))
-                    : Reply.Nil.OF_ARRAY);
+            .storedString(keys().getFirst())
+            .compareAndSet(draft -> inStep(store.ofOnly(draft)));
       }
       if (work().findAny().isPresent()) {
         try {
-          store.requireNonAtomic(SEVERAL_RECORDS);
+          requireNonAtomic(store, isOneKey);
         } catch (ErrorReplyException e) {
           return new Reply.Failure(ABORTED + e.getMessage());
         }
       }
-      boolean isUnchanged =
-          watched.stream()
-              .allMatch(each ->
-                  each.isUnchanged(each.store.storedString(each.key).draft())
-                      && !each.store.hash(each.key).exists());
-      return isUnchanged
+      return watched.stream().allMatch(Run::isUnchanged)
           ? replies(work -> work.runOn(store.in(work.store().database())))
           : Reply.Nil.OF_ARRAY;
     }
 
-    /** The commands of hashes are those that begin with an H. */
-    private boolean isOfOneString(Store store) {
+    private Reply inStep(Store step) {
+      return watched.stream().allMatch(each -> each.isUnchangedIn(step))
+          ? replies(work -> ErrorReplyException.replyUnlessRefused(() -> work.steps().apply(step)))
+          : Reply.Nil.OF_ARRAY;
+    }
+
+    /** A key that could be watched and no longer can has changed. */
+    private static boolean isUnchanged(Watched watched) {
+      try {
+        return watched.isUnchangedIn(watched.store);
+      } catch (ErrorReplyException | KeyTooLargeException _) {
+        return false;
+      }
+    }
+
+    private boolean isOfOneKey(Store store) {
       return keys().size() == 1
-          && work().noneMatch(each -> each.command().startsWith("h"))
           && work().allMatch(each -> each.store().isSameAs(store))
-          && watched.stream().allMatch(each -> each.store.isSameAs(store))
-          && !store.hash(keys().getFirst()).exists();
+          && watched.stream().allMatch(each -> each.store.isSameAs(store));
+    }
+
+    private boolean isOfString(Store store) {
+      return work().noneMatch(each -> isOfHash(each.command()))
+          && !store.storedHash(keys().getFirst()).exists();
     }
 
     private Reply replies(Function<Action.Work, Reply> run) {

@@ -18,17 +18,15 @@ import network.wcn.gateway.resp.Reply;
  */
 public enum Unsupported {
   CONDITION(
-      "compare-and-set covers only one record, so two clients could both succeed",
-      "use one string or one hash field",
+      "an atomic step covers only one key, so two clients could both succeed",
+      "use one key",
       "RENAMENX COPY MOVE SWAPDB"),
   TYPE(
-      "the network stores only strings and hashes",
+      "the network stores only strings, hashes and sets",
       "keep other data types in Redis",
       """
       LPUSH RPUSH LPUSHX RPUSHX LPOP RPOP LMPOP BLPOP BRPOP BLMPOP LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH
       LRANGE LLEN LINDEX LINSERT LPOS LREM LSET LTRIM SORT SORT_RO
-      SADD SREM SPOP SMOVE SMEMBERS SISMEMBER SMISMEMBER SRANDMEMBER SCARD SSCAN SDIFF SDIFFSTORE
-      SINTER SINTERCARD SINTERSTORE SUNION SUNIONSTORE
       ZADD ZINCRBY ZREM ZREMRANGEBYLEX ZREMRANGEBYRANK ZREMRANGEBYSCORE ZPOPMAX ZPOPMIN ZMPOP
       BZPOPMAX BZPOPMIN BZMPOP ZRANGE ZRANGEBYLEX ZRANGEBYSCORE ZRANGESTORE ZREVRANGE ZREVRANGEBYLEX
       ZREVRANGEBYSCORE ZRANK ZREVRANK ZSCORE ZMSCORE ZCARD ZCOUNT ZLEXCOUNT ZRANDMEMBER ZSCAN ZDIFF
@@ -51,18 +49,21 @@ public enum Unsupported {
       "see docs/reference/redis-commands.md",
       """
       SETRANGE SUBSTR LCS SETBIT GETBIT BITCOUNT BITPOS BITOP BITFIELD BITFIELD_RO HRANDFIELD
-      RANDOMKEY
+      RANDOMKEY SRANDMEMBER SMOVE SDIFF SDIFFSTORE SINTER SINTERCARD SINTERSTORE SUNION SUNIONSTORE
       """),
   NON_ATOMIC(
-      "the network can change only one record atomically",
+      "the network can change only one key atomically",
       "set GATEWAY_ALLOW_NON_ATOMIC=true to run it non-atomically"),
   LONG_TTL(
       "the TTL is above the network's maximum", "set GATEWAY_SHORTEN_TTL=true to cap longer TTLs"),
   TTL_CONDITION("this record does not say whether its TTL is the default one", "use LT or GT"),
   NETWORK("the network rejects the operation", "see docs/use/redis.md#what-the-network-allows"),
   SCRIPT_SCOPE(
-      "a script can use only one string or one hash field",
-      "choose a library or mode that keeps its state in one string"),
+      "a script can use only one key", "choose a library or mode that keeps its state in one key"),
+  NO_ATOMIC_KEYS(
+      "this network can change only one string or one hash field atomically",
+      "finalize release 0.7.0, see docs/use/atomic-keys.md"),
+  KEY_SIZE("too much of a key is used in one atomic step", "use fewer or smaller fields at once"),
   SCRIPT_FEATURE("the gateway's Lua lacks this feature", "see docs/use/redis-scripts.md#lua"),
   SCRIPT_LIMIT("a script reached a limit", "see docs/use/redis-scripts.md#limits"),
   SCRIPTS_OFF("scripts are turned off", "set GATEWAY_SCRIPTS=true");

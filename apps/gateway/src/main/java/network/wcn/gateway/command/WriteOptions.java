@@ -68,6 +68,13 @@ record WriteOptions(Optional<Expiration> expiration, Set<String> flags, Optional
     return flags.contains(flag);
   }
 
+  /** Returns these options without those that concern the whole key. */
+  WriteOptions ofField() {
+    Set<String> own = new HashSet<>(flags);
+    own.removeAll(Set.of("nx", "xx"));
+    return new WriteOptions(expiration, own, compared);
+  }
+
   /** Returns whether the conditions hold for a cell with this value. */
   boolean allow(Optional<Bytes> old) {
     boolean isRefused = old.isPresent() ? has("nx") || has("fnx") : has("xx") || has("fxx");
@@ -75,8 +82,9 @@ record WriteOptions(Optional<Expiration> expiration, Set<String> flags, Optional
   }
 
   /** Stores a value if the conditions hold, and returns whether they do. */
-  boolean set(Draft cell, Bytes value, Expiration unlessKept) {
-    boolean isAllowed = allow(cell.bytes());
+  boolean set(Cell cell, Bytes value, Expiration unlessKept) {
+    boolean isAllowed =
+        allow(compared.isPresent() ? cell.bytes() : cell.expiration().map(_ -> Bytes.empty()));
     if (isAllowed) {
       cell.set(new Value(value, cell.expiration().filter(_ -> has("keepttl")).orElse(unlessKept)));
     }

@@ -12,8 +12,8 @@ import network.wcn.gateway.command.Action;
 /**
  * Decides when the commands of one connection start, so that each gets the reply that it would get
  * if they ran one after another. A command waits for the earlier ones with which it shares a key,
- * unless both only read, or they name different fields. One that names no key shares all. Not safe
- * for use by several threads.
+ * unless both only read, or they name different fields of the same type of key. One that names no
+ * key shares all. Not safe for use by several threads.
  */
 final class KeyOrder {
   private final Map<Bytes, Set<Turn>> unfinished = new HashMap<>();
@@ -26,6 +26,7 @@ final class KeyOrder {
     private final Set<Bytes> fields;
     private final boolean writes;
     private final boolean removes;
+    private final boolean isOfSet;
     private final Runnable start;
     private final Set<Turn> followers = new LinkedHashSet<>();
     private int waitsFor;
@@ -36,6 +37,7 @@ final class KeyOrder {
       this.keys = work.keys();
       this.writes = work.writes();
       this.removes = work.removesFields();
+      this.isOfSet = work.isOfSet();
       this.fields = work.fields();
       this.start = start;
     }
@@ -58,6 +60,7 @@ final class KeyOrder {
           && (fields.isEmpty()
               || other.fields.isEmpty()
               || removes != other.removes
+              || isOfSet != other.isOfSet
               || !Collections.disjoint(fields, other.fields));
     }
   }

@@ -3,6 +3,7 @@ package network.wcn.gateway.lua;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.Version;
@@ -32,9 +33,27 @@ final class ReplyConversion {
         yield LuaValue.listOf(
             elements.stream().map(ReplyConversion::toLua).toArray(LuaValue[]::new));
       }
-      case Reply.Pairs _, Reply.Verbatim _, Reply.OfScript _ ->
+      case Reply.Pairs(var elements) ->
+          isResp3()
+              ? tagged("map", tableOf(elements, 2, index -> toLua(elements.get(index + 1))))
+              : toLua(new Reply.Array(elements));
+      case Reply.Members(var elements) ->
+          isResp3()
+              ? tagged("set", tableOf(elements, 1, _ -> LuaValue.TRUE))
+              : toLua(new Reply.Array(elements));
+      case Reply.Verbatim _, Reply.OfScript _ ->
           throw new IllegalArgumentException("no command of a script returns " + reply.getClass());
     };
+  }
+
+  /** Returns a table whose keys are every {@code step}th element. */
+  private static LuaTable tableOf(List<Reply> elements, int step, IntFunction<LuaValue> valueAt) {
+    Meter.current().allocateObjects(elements.size() + 1L);
+    LuaTable table = new LuaTable();
+    for (int index = 0; index < elements.size(); index += step) {
+      table.rawset(toLua(elements.get(index)), valueAt.apply(index));
+    }
+    return table;
   }
 
   /** Returns a table with one field, such as <code>{ok = "OK"}</code>. */

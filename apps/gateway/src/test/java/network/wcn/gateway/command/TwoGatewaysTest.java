@@ -46,14 +46,15 @@ class TwoGatewaysTest {
     "SET s v NX, 1",
     "INCR new, 1",
     "INCR s, 1",
-    "HSET new FIELDS, 2",
+    "HSET new FIELDS, 1",
     "HSET h FIELDS, 2",
-    "HSET expiring FIELDS, 3",
-    "DEL s, 2",
+    "HSET expiring FIELDS, 2",
+    "DEL s, 1",
     "DEL h, 2",
-    "DEL expiring, 3",
-    "EXPIRE h 50, 3",
-    "EXPIRE expiring 50, 3"
+    "DEL expiring, 2",
+    "EXPIRE h 50, 2",
+    "EXPIRE expiring 50, 2",
+    "HGETALL expiring, 1"
   })
   void aCommandTakesFewCalls(String request, int calls) {
     String fields =

@@ -2,22 +2,22 @@ package network.wcn.gateway.command;
 
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 import network.wcn.client.Change;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.RecordVersion;
 
-/** A cell in memory, between the read and the conditional write of an atomic step. */
-final class Draft implements Cell {
+/**
+ * A cell in memory, between the read and the compare-and-set of one record. It is used in networks
+ * without atomic keys.
+ */
+final class LegacyDraft implements Cell {
   private final Optional<LiveRecord> read;
   private final boolean isHash;
   private final long nowUnixMillis;
   private Optional<Value> value;
   private boolean isWritten;
 
-  Draft(Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
+  LegacyDraft(Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
     this.read = read;
     this.isHash = isHash;
     this.value = read.map(Value::of);
@@ -28,21 +28,12 @@ final class Draft implements Cell {
     return nowUnixMillis;
   }
 
-  /** It includes a checksum, because a write that a TTL change has overtaken keeps the version. */
-  record Version(RecordVersion number, long checksum) {}
-
-  Optional<Version> versionRead() {
-    return read.map(record -> new Version(record.version(), checksumOf(record.value())));
+  Optional<KeyVersion> versionRead() {
+    return read.map(record -> KeyVersion.ofString(record.version(), record.value()));
   }
 
-  private static long checksumOf(Bytes bytes) {
-    CRC32C checksum = new CRC32C();
-    checksum.update(bytes.unsafeArray());
-    return checksum.getValue();
-  }
-
-  /** Returns whether this string is absent because its key holds a hash. */
-  boolean isHash() {
+  @Override
+  public boolean isOfOtherType() {
     return isHash;
   }
 
@@ -67,11 +58,6 @@ final class Draft implements Cell {
     isWritten = true;
   }
 
-  /** Stores {@code bytes} with the expiration that it has, or else with {@code ifNew}. */
-  void replace(Bytes bytes, Expiration ifNew) {
-    set(new Value(bytes, expiration().orElse(ifNew)));
-  }
-
   @Override
   public void expire(Expiration expiration) {
     value.ifPresent(old -> set(new Value(old.bytes(), expiration)));
@@ -82,15 +68,8 @@ final class Draft implements Cell {
     expire(new Expiration(0));
   }
 
-  /** Deletes it, and returns what it was. */
-  Optional<Bytes> take() {
-    Optional<Bytes> taken = bytes();
-    delete();
-    return taken;
-  }
-
   @Override
-  public <T> T atomically(Function<Draft, T> steps) {
+  public <T> T atomically(Function<Cell, T> steps) {
     return steps.apply(this);
   }
 

@@ -18,22 +18,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes the TTL of a whole hash, by the rules of {@link MapTtl}. The hash's expiration
- * is that of an empty record, the <em>note</em>. A map under the note's key marks the fields that
- * have a TTL of their own, and each mark expires with its field. Its methods block.
+ * Reads and writes the TTL of a whole hash in a network without atomic keys, by the rules of {@link
+ * MapTtl}. The hash's expiration is that of an empty record, the <em>note</em>. A map under the
+ * note's key marks the fields that have a TTL of their own, and each mark expires with its field.
+ * Its methods block.
  */
-final class HashTtl {
-  private static final Logger log = LoggerFactory.getLogger(HashTtl.class);
+final class LegacyHashTtl {
+  private static final Logger log = LoggerFactory.getLogger(LegacyHashTtl.class);
 
   /** Retry limit. With more contention, the next EXPIRE updates the fields anyway. */
   private static final int MAX_CATCH_UPS = 3;
 
   private final Store store;
-  private final Hash hash;
+  private final LegacyHash hash;
   private final Bytes noteKey;
   private final RecordHandle note;
 
-  HashTtl(Store store, Hash hash, Bytes noteKey) {
+  LegacyHashTtl(Store store, LegacyHash hash, Bytes noteKey) {
     this.store = store;
     this.hash = hash;
     this.noteKey = noteKey;
@@ -72,7 +73,7 @@ final class HashTtl {
 
   /** A hash that has lost its last field loses its TTL too. */
   Expiration unlessEmpty(Expiration ofHash) {
-    if (!ofHash.isExplicit() || hash.exists()) {
+    if (!ofHash.isExplicit() || hash.content().exists()) {
       return ofHash;
     }
     setNote(store.records().pipeline(), Expiration.NEVER);
@@ -162,7 +163,7 @@ final class HashTtl {
    * Runs {@code earlier}, and returns the writes for the last page of fields, which have not run.
    */
   private Pipeline changeFields(Pipeline earlier, Expiration from, Expiration to) {
-    Supplier<Boolean> hasMarks = new Hash(store, noteKey).exists(earlier.then());
+    Supplier<Boolean> hasMarks = new StoredHash(store, noteKey).exists(earlier.then());
     return hash.changeAll(
         earlier,
         (page, writes) -> {

@@ -20,15 +20,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class HashTtlTest {
+class LegacyHashTtlTest {
   private static final Store.Options OPTIONS =
       new Store.Options(Records.UNLIMITED, false, true, false);
 
   private final InMemoryNetwork network = new InMemoryNetwork(Records.UNLIMITED);
-  private final WcnClient client = network.connect();
+  private final WcnClient client = connectWithoutAtomicKeys();
   private final Records records = client.namespace(SecretKey.random());
   private final Instant now = Instant.ofEpochSecond(network.now().getEpochSecond());
   private final Store store = new Store(records, InstantSource.fixed(now), OPTIONS);
+
+  private WcnClient connectWithoutAtomicKeys() {
+    network.setAtomicKeys(false);
+    return network.connect();
+  }
 
   @AfterEach
   void stop() {

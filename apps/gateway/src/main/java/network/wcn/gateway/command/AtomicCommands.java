@@ -1,0 +1,154 @@
+package network.wcn.gateway.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import network.wcn.client.RecordHandle;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.resp.Reply;
+
+/**
+ * Runs commands on one key as atomic steps, and those that are too large for one step in several.
+ * In a network without atomic keys, and inside a step, it only calls their handlers.
+ */
+final class AtomicCommands {
+  private static final Set<String> CONDITIONS = Set.of("nx", "xx", "fnx", "fxx");
+
+  private AtomicCommands() {}
+
+  /** Returns {@code command} with a handler that runs its own as one step. */
+  static Command.OfRecords inOneStep(Command.OfRecords command) {
+    return command.withHandler((store, arguments) -> run(command, store, arguments));
+  }
+
+  /** Returns the same for a command that is a plain read or write unless it has options. */
+  static Command.OfRecords plainIf(
+      BiPredicate<Store, Arguments> isPlain, Command.OfRecords command) {
+    return command.withHandler((store, arguments) ->
+        !store.hasLinearizableStrings() && isPlain.test(store, arguments)
+            ? command.handler().run(store, arguments)
+            : run(command, store, arguments));
+  }
+
+  /** Returns the handler of a read of a whole hash or set, which reads a large one in pages. */
+  static Command.Handler ofContent(
+      KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
+    return (store, arguments) -> {
+      try {
+        return store.counted(
+            store.read(
+                arguments.key(),
+                wanted,
+                step -> read.apply(step, contentOf(type, step, arguments))));
+      } catch (KeyTooLargeException e) {
+        store.rethrowInStep(e);
+        return read.apply(store, pagesOf(type, store, arguments));
+      }
+    };
+  }
+
+  /** Checks the key's type, and returns its hash or set for reads in pages. */
+  static HashContent pagesOf(KeyType type, Store store, Arguments arguments) {
+    if (store.isInStep()) {
+      return contentOf(type, store, arguments);
+    }
+    Hash _ =
+        store.read(
+            arguments.key(),
+            Wanted.NOTHING,
+            step -> {
+              Hash content = contentOf(type, step, arguments);
+              content.requireType();
+              return content;
+            });
+    return store.storedHash(arguments.key());
+  }
+
+  private static Hash contentOf(KeyType type, Store store, Arguments arguments) {
+    return type == KeyType.SET ? store.set(arguments) : store.hash(arguments.key());
+  }
+
+  private static Reply run(Command.OfRecords command, Store store, Arguments arguments) {
+    Wanted wanted = command.wantedFor(arguments);
+    Function<Store, Reply> steps = step -> command.handler().run(step, arguments);
+    try {
+      return store.counted(
+          command.writes()
+              ? store.update(arguments.key(), wanted, steps)
+              : store.read(arguments.key(), wanted, steps));
+    } catch (KeyTooLargeException e) {
+      store.rethrowInStep(e);
+      return runInParts(command, store, arguments).orElseThrow(() -> e);
+    }
+  }
+
+  /** Returns nothing if the command cannot be divided. */
+  private static Optional<Reply> runInParts(
+      Command.OfRecords command, Store store, Arguments arguments) {
+    Command.Keys keys = command.keys();
+    int first = keys.firstField(arguments);
+    int count = (arguments.count() - first) / keys.fieldStep();
+    if (keys.fieldsIn(arguments).isEmpty() || hasFieldCondition(command, arguments, first)) {
+      return Optional.empty();
+    }
+    if (count == 1) {
+      return writePlainly(command, store, arguments);
+    }
+    int middle = first + count / 2 * keys.fieldStep();
+    Reply head = run(command, store, keys.withFields(arguments, first, middle));
+    Reply tail = run(command, store, keys.withFields(arguments, middle, arguments.count()));
+    if (head instanceof Reply.Array(var some) && tail instanceof Reply.Array(var more)) {
+      return Optional.of(new Reply.Array(Stream.concat(some.stream(), more.stream()).toList()));
+    }
+    boolean areCounts = keys != Command.Keys.COUNTED_PAIRS;
+    return Optional.of(
+        areCounts && head instanceof Reply.Int(long some) && tail instanceof Reply.Int(long more)
+            ? Reply.of(some + more)
+            : tail);
+  }
+
+  /** Such a condition concerns all fields of {@code HSETEX} together. */
+  private static boolean hasFieldCondition(
+      Command.OfRecords command, Arguments arguments, int end) {
+    return command.keys() == Command.Keys.COUNTED_PAIRS
+        && IntStream.range(2, end).mapToObj(arguments::option).anyMatch(CONDITIONS::contains);
+  }
+
+  /** A plain write takes a value that is a few KiB larger than an atomic one does. */
+  private static Optional<Reply> writePlainly(
+      Command.OfRecords command, Store store, Arguments arguments) {
+    if (!Set.of("hset", "hmset", "hsetex").contains(command.name())) {
+      return Optional.empty();
+    }
+    Bytes key = arguments.key();
+    Bytes value = arguments.words().getLast();
+    Bytes name = arguments.at(arguments.count() - 2);
+    RecordHandle field = store.records().at(store.location(key), name);
+    // A run that is discarded finds the reply and the expiration.
+    List<Bytes> words = new ArrayList<>(arguments.words());
+    words.set(words.size() - 1, Bytes.empty());
+    Map.Entry<Reply, Optional<Expiration>> planned =
+        store.readAt(
+            store.location(key),
+            command.wantedFor(arguments),
+            draft -> {
+              Runnable undo = draft.savepoint();
+              Reply reply = command.handler().run(store.inStep(draft), new Arguments(words));
+              Optional<Expiration> expiration = draft.map().field(name).expiration();
+              undo.run();
+              return Map.entry(reply, expiration);
+            });
+    planned.getValue().ifPresent(expiration -> field.set(value, expiration));
+    return Optional.of(planned.getKey());
+  }
+}

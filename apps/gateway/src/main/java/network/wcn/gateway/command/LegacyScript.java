@@ -1,0 +1,156 @@
+package network.wcn.gateway.command;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.lua.Script;
+import network.wcn.gateway.resp.Reply;
+
+/**
+ * Runs one script as a compare-and-set of one string or hash field, in a network without atomic
+ * keys. It finds the record as an {@link AtomicScript} finds its key.
+ */
+final class LegacyScript {
+  private final Store store;
+  private final boolean isReadOnly;
+  private final Function<Script.Host, Reply> script;
+
+  /** The one string or hash field that a script uses. */
+  private record ScriptRecord(Database database, Bytes key, Optional<Bytes> field) {}
+
+  /** The record that has been read for a run. */
+  private record Loaded(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {}
+
+  /** Stops a run whose first record has not been read. */
+  private static final class RecordNeededException extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient ScriptRecord record;
+
+    RecordNeededException(ScriptRecord record) {
+      super(null, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+      this.record = record;
+    }
+  }
+
+  LegacyScript(Store store, boolean isReadOnly, Function<Script.Host, Reply> script) {
+    this.store = store;
+    this.isReadOnly = isReadOnly;
+    this.script = script;
+  }
+
+  Reply run(List<Bytes> declaredKeys) {
+    Optional<LegacyDraft> ofTransaction = store.only();
+    if (ofTransaction.isPresent()) {
+      try {
+        return runOn(
+            new ScriptRecord(store.database(), declaredKeys.getFirst(), Optional.empty()),
+            ofTransaction.get(),
+            Expiration.NEVER);
+      } catch (RecordNeededException _) {
+        throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on a hash or an undeclared key");
+      }
+    }
+    Optional<ScriptRecord> record = Optional.empty();
+    for (int tried = 0; tried <= AtomicScript.MAX_KEYS_TRIED; tried++) {
+      try {
+        return record
+            .map(needed -> commit(store.in(needed.database), needed))
+            .orElseGet(() -> runWith(store, Optional.empty()));
+      } catch (RecordNeededException e) {
+        record = Optional.of(e.record);
+      }
+    }
+    throw Unsupported.SCRIPT_SCOPE.refusalOf("a script that uses another key each time it runs");
+  }
+
+  /** {@code store} is the database of the record, which the script may have selected itself. */
+  private Reply commit(Store store, ScriptRecord record) {
+    if (!isReadOnly) {
+      store.prepareWrite(record.key);
+    }
+    if (record.field.isPresent()) {
+      LegacyHash hash = new LegacyHash(store, store.location(record.key));
+      return hash.write(
+          List.of(record.field.get()),
+          ofHash ->
+              hash.field(record.field.get())
+                  .compareAndSet(draft -> runOn(record, draft, hash.ttl().ofNewField(ofHash))));
+    }
+    return store
+        .storedString(record.key)
+        .compareAndSet(draft -> {
+          if (draft.isOfOtherType()) {
+            throw Unsupported.NO_ATOMIC_KEYS.refusalOf("a script on a whole hash");
+          }
+          return runOn(record, draft, Expiration.NEVER);
+        });
+  }
+
+  private Reply runOn(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {
+    // The script's own meter counts the replies of its commands.
+    return runWith(
+        store.metered(_ -> {}).ofOnly(draft), Optional.of(new Loaded(record, draft, ofNewField)));
+  }
+
+  private Reply runWith(Store inMemory, Optional<Loaded> loaded) {
+    AtomicBoolean hasUsedRecord = new AtomicBoolean();
+    ScriptHost.Target target =
+        (database, command, arguments) -> {
+          ScriptRecord needed = recordOf(database, command, arguments);
+          if (loaded.isEmpty() || !loaded.get().record.equals(needed)) {
+            if (!hasUsedRecord.get()) {
+              throw new RecordNeededException(needed);
+            }
+            boolean isSameKey = loaded.orElseThrow().record.key.equals(needed.key);
+            throw ScriptHost.refusal(
+                isSameKey ? Unsupported.NO_ATOMIC_KEYS : Unsupported.SCRIPT_SCOPE, arguments);
+          }
+          hasUsedRecord.set(true);
+          return needed.field.isPresent()
+              ? runOnField(loaded.get().draft, loaded.get().ofNewField, arguments)
+              : command.handler().run(inMemory, arguments);
+        };
+    return script.apply(new ScriptHost(inMemory, isReadOnly, target));
+  }
+
+  private static ScriptRecord recordOf(
+      Database database, Command.OfRecords command, Arguments arguments) {
+    List<Bytes> keys = command.keys().keysIn(arguments);
+    if (keys.size() != 1) {
+      throw ScriptHost.refusal(Unsupported.SCRIPT_SCOPE, arguments);
+    }
+    Set<Bytes> fields = command.keys().fieldsIn(arguments);
+    if (fields.size() != (command.name().startsWith("h") ? 1 : 0)) {
+      throw ScriptHost.refusal(Unsupported.NO_ATOMIC_KEYS, arguments);
+    }
+    return new ScriptRecord(database, keys.getFirst(), fields.stream().findFirst());
+  }
+
+  private static Reply runOnField(Cell field, Expiration ifNew, Arguments arguments) {
+    Optional<Bytes> old = field.bytes();
+    String name = arguments.name();
+    return switch (name) {
+      case "hget" -> Reply.orNil(old);
+      case "hmget" -> new Reply.Array(Collections.nCopies(arguments.count() - 2, Reply.orNil(old)));
+      case "hexists" -> Reply.of(old.isPresent());
+      case "hstrlen" -> Reply.of(old.map(Bytes::size).orElse(0));
+      case "hdel" -> Reply.of(field.take().isPresent());
+      case "hincrby" -> CounterCommands.hincrby(arguments).apply(field, ifNew);
+      case "hincrbyfloat" -> CounterCommands.hincrbyfloat(arguments).apply(field, ifNew);
+      case "hset", "hmset", "hsetnx" -> {
+        if (old.isEmpty() || !name.equals("hsetnx")) {
+          arguments.pairs(2).values().forEach(value -> field.set(new Value(value, ifNew)));
+        }
+        yield name.equals("hmset") ? Reply.OK : Reply.of(old.isEmpty());
+      }
+      // A field's TTL also depends on the TTL of its hash, which is another record.
+      default -> throw ScriptHost.refusal(Unsupported.NO_ATOMIC_KEYS, arguments);
+    };
+  }
+}

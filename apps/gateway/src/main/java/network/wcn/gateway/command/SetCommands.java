@@ -1,0 +1,68 @@
+package network.wcn.gateway.command;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.gateway.resp.Reply;
+
+/** The commands of sets. A set is a map whose header says so, with a field for each member. */
+final class SetCommands {
+  /** {@code SPOP} chooses among so many members, or as many as it returns. */
+  private static final int POP_CANDIDATES = 128;
+
+  private SetCommands() {}
+
+  private static Set<Bytes> members(Arguments arguments) {
+    return new LinkedHashSet<>(arguments.from(2));
+  }
+
+  static Reply sadd(Store store, Arguments arguments) {
+    return Reply.of(store.set(arguments).addAll(members(arguments)));
+  }
+
+  static Reply srem(Store store, Arguments arguments) {
+    return Reply.of(store.set(arguments).deleteAll(members(arguments)));
+  }
+
+  static Reply sismember(Store store, Arguments arguments) {
+    return Reply.of(store.set(arguments).field(arguments.at(2)).findsToChange());
+  }
+
+  static Reply smismember(Store store, Arguments arguments) {
+    DraftHash set = store.set(arguments);
+    return new Reply.Array(
+        arguments.from(2).stream().map(name -> Reply.of(set.field(name).findsToChange())).toList());
+  }
+
+  static Reply smembers(Store store, HashContent set) {
+    List<Reply> members = new ArrayList<>();
+    set.forEachName(name -> members.add(store.reply(name)));
+    return new Reply.Members(members);
+  }
+
+  static Reply spop(Store store, Arguments arguments) {
+    if (arguments.count() > 3) {
+      throw ErrorReplyException.syntax();
+    }
+    long count = arguments.count() == 2 ? 1 : arguments.findInteger(2).orElse(-1);
+    if (count < 0) {
+      throw new ErrorReplyException("ERR value is out of range, must be positive");
+    }
+    DraftHash set = store.set(arguments);
+    List<Bytes> names =
+        new ArrayList<>(
+            count > KeySelection.MAX_MAP_FIELDS
+                ? set.map().names()
+                : set.map().firstNames(Math.max((int) count, POP_CANDIDATES)));
+    Collections.shuffle(names);
+    List<Bytes> popped = names.stream().limit(count).toList();
+    int _ = set.deleteAll(new LinkedHashSet<>(popped));
+    return arguments.count() == 2
+        ? store.reply(popped.stream().findFirst())
+        : new Reply.Members(popped.stream().map(store::reply).toList());
+  }
+}

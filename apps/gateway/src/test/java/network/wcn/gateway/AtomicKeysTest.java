@@ -1,0 +1,189 @@
+package network.wcn.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.admission.RequestLimits;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks that a hash or set is one unit, whatever its size and whichever gateway is used. */
+class AtomicKeysTest {
+  private static final String WRONG_TYPE =
+      "-WRONGTYPE Operation against a key holding the wrong kind of value";
+
+  @AutoClose private final TestGateway gateway = new TestGateway(Map.of(), TimeToLive.UNLIMITED);
+  @AutoClose private final RespClient client = gateway.connect();
+
+  AtomicKeysTest() throws IOException {}
+
+  /** Returns the words of so many fields, each with the value 1. */
+  static String fields(int count) {
+    return IntStream.range(0, count).mapToObj(i -> "f" + i + " 1").collect(Collectors.joining(" "));
+  }
+
+  private List<String> send(String... requests) {
+    return client.pipeline(List.of(requests));
+  }
+
+  private static String eval(String source, String keysAndValues) {
+    return "EVAL " + RespClient.word(source) + " " + keysAndValues;
+  }
+
+  @Test
+  void aTokenBucketKeepsTwoFieldsAndATtlInOneScript() {
+    String take =
+        eval(
+            """
+            local left = tonumber(redis.call('hmget', KEYS[1], 'left', 'seen')[1]) or 2
+            if left > 0 then redis.call('hset', KEYS[1], 'left', left - 1, 'seen', ARGV[1]) end
+            redis.call('expire', KEYS[1], 60)
+            return {left, redis.call('hgetall', KEYS[1])}\
+            """,
+            "1 bucket 7");
+
+    assertThat(send(take, take, take, "TTL bucket"))
+        .containsExactly(
+            "*[:2 *[$left $1 $seen $7]]",
+            "*[:1 *[$left $0 $seen $7]]",
+            "*[:0 *[$left $0 $seen $7]]",
+            ":60");
+  }
+
+  @Test
+  void aScriptMayReadTheFieldsOfALargeHashOneByOne() {
+    String sum =
+        "local n = 0 for i = 0, 299 do n = n + redis.call('hget', 'h', 'f' .. i) end return n";
+    assertThat(send("HSET h " + fields(1_500), eval(sum, "1 h"))).endsWith(":300");
+  }
+
+  @Test
+  void aScriptThatNeedsAllOfAHugeHashIsRefusedAndChangesNothing() {
+    String source = "redis.call('hset', 'h', 'new', 1) return redis.pcall('hgetall', 'h')";
+    List<String> replies = send("HSET h " + fields(1_025), eval(source, "1 h"), "HLEN h");
+    assertThat(replies.get(1)).startsWith("-NOPERM ").contains("at most 1024 fields");
+    assertEquals(":1025", replies.getLast());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PING, *[:1 :1]", "HSET h f0 1, *[]", "HDEL h f1, *[]", "EXPIRE h 9, *[]"})
+  void aTransactionOnAHashRunsUnlessItHasChangedSinceWatch(String between, String reply) {
+    assertThat(
+            send(
+                "HSET h " + fields(2),
+                "WATCH h",
+                between,
+                "MULTI",
+                "HSET h g 1",
+                "EXPIRE h 60",
+                "EXEC"))
+        .endsWith(reply);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 200, 3_000})
+  void aHashOfAnySizeExpiresAsAWholeAndStartsAnew(int size) {
+    assertThat(
+            send(
+                "HSET h " + fields(size),
+                "HEXPIRE h 5 FIELDS 1 f1",
+                "PEXPIRE h 10300",
+                "HSET h g 1"))
+        .containsExactly(":" + size, "*[:1]", ":1", ":1");
+    gateway.network.advance(Duration.ofSeconds(9));
+    assertThat(send("PEXPIRE h 10300", "HLEN h", "HTTL h FIELDS 2 f0 g"))
+        .containsExactly(":1", ":" + size, "*[:-1 :-1]");
+    gateway.network.advance(Duration.ofMillis(10_290));
+    assertEquals(size, gateway.app.records().hcard("h"));
+
+    gateway.network.advance(Duration.ofMillis(20));
+    assertThat(send("HGET h f0", "HSETNX h g 2", "EXPIRE h 60", "HGETALL h"))
+        .containsExactly("nil", ":1", ":1", "*[$g $2]");
+    assertEquals(1, gateway.app.records().hcard("h"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 200})
+  void aHashKeepsItsFieldsAfterPersist(int size) {
+    assertThat(send("HSET h " + fields(size), "EXPIRE h 10", "PERSIST h", "TTL h"))
+        .endsWith(":1", ":-1");
+    gateway.network.advance(Duration.ofDays(90));
+    assertThat(send("HLEN h", "EXPIRE h 10", "TTL h")).containsExactly(":" + size, ":1", ":10");
+  }
+
+  @Test
+  void whatFollowsDelInATransactionSurvivesIt() {
+    assertThat(
+            send(
+                "HSET h " + fields(200),
+                "MULTI",
+                "DEL h",
+                "HSET h f1 2",
+                "EXPIRE h 9",
+                "EXEC",
+                "HGETALL h"))
+        .endsWith("*[:1 :1 :1]", "*[$f1 $2]");
+  }
+
+  @Test
+  void commandsThatAreTooLargeForOneStepRunInSeveral() {
+    String names = fields(5_000).replace(" 1", "");
+    assertThat(send("HSET h " + fields(5_000), "HLEN h")).containsExactly(":5000", ":5000");
+    assertEquals("*[" + "$1 ".repeat(4_999) + "$1]", client.call("HMGET h " + names));
+    assertThat(send("HDEL h " + names, "EXISTS h")).containsExactly(":5000", ":0");
+  }
+
+  @Test
+  void aFieldOfTheLargestSizeGetsItsHashsTtl() {
+    String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);
+    assertThat(send("HSET h f 1", "EXPIRE h 60", "HSET h g " + largest, "HSTRLEN h g"))
+        .endsWith(":1", ":" + largest.length());
+    gateway.network.advance(Duration.ofSeconds(61));
+    assertEquals(":0", client.call("EXISTS h"));
+  }
+
+  @Test
+  void aSetIsATypeOfItsOwn() {
+    assertThat(
+            send(
+                "SADD s a b a",
+                "SISMEMBER s a",
+                "SMISMEMBER s b c",
+                "SCARD s",
+                "SMEMBERS s",
+                "SSCAN s 0 MATCH b"))
+        .containsExactly(":2", ":1", "*[:1 :0]", ":2", "*[$a $b]", "*[$0 *[$b]]");
+    assertThat(send("TYPE s", "HGET s a", "GET s", "HSET h f 1", "SCAN 0 TYPE set"))
+        .containsExactly("+set", WRONG_TYPE, WRONG_TYPE, ":1", "*[$0 *[$s]]");
+    assertThat(send("EXPIRE s 9", "SREM s a c", "SPOP s", "SPOP s", "HSET s f 1", "TTL s"))
+        .containsExactly(":1", ":1", "$b", "nil", ":1", ":-1");
+  }
+
+  @Test
+  void aSetWithOptionsReplacesAHash() {
+    assertThat(send("HSET k f 1", "EXPIRE k 60", "SET k v XX KEEPTTL", "HGET k f", "TTL k"))
+        .endsWith("+OK", WRONG_TYPE, ":60");
+  }
+
+  @Test
+  void withLinearizableStringsAPlainSetDoesToo() throws IOException {
+    try (TestGateway strict = new TestGateway(Map.of("GATEWAY_LINEARIZABLE_STRINGS", "true"));
+        RespClient user = strict.connect()) {
+      assertThat(
+              user.pipeline(
+                  List.of("HSET k f 1", "SET k v", "HGET k f", "SADD s m", "MSET s 1", "MGET k s")))
+          .containsExactly(":1", "+OK", WRONG_TYPE, ":1", "+OK", "*[$v $1]");
+      assertEquals(0, strict.app.records().hcard("s"));
+    }
+  }
+}
