@@ -41,7 +41,7 @@ import network.wcn.domain.replication.reads.StorageReads;
 
 /** Answers operations from records in memory, by the rules that nodes and databases follow. */
 final class InMemoryStore {
-  /** No coordinator goes on where a scan gives up. */
+  /** Scans have no limit here, because there is no coordinator to continue them. */
   private static final PageLimits LIMITS =
       new PageLimits(
           PageLimits.DEFAULT.maxEntries(), PageLimits.DEFAULT.maxBytes(), Integer.MAX_VALUE);

@@ -49,12 +49,12 @@ public final class KeyDraft {
     this.map = new MapDraft(this);
   }
 
-  /** Returns the time of the network, which stands still for this draft. */
+  /** Returns the time of the network, which is fixed for this draft. */
   public long nowUnixMillis() {
     return reads.unixMillis();
   }
 
-  /** Returns the record that has this key and is no field. */
+  /** Returns the single record with this key, which is not part of the map. */
   public RecordDraft single() {
     return new RecordDraft(this, new RecordKey.Single(reads.key().namespace(), reads.key().key()));
   }

@@ -189,13 +189,14 @@ public final class MapDraft {
     if (head.isEmpty()) {
       MapHeader stored = reads.header();
       boolean hasEnded = stored.hasExpired(draft.nowUnixMillis());
-      boolean saysAnything = stored.isSet() || stored.expiration().isExplicit();
-      if (saysAnything && !hasEnded && exists()) {
+      boolean hasTypeOrTtl = stored.isSet() || stored.expiration().isExplicit();
+      if (hasTypeOrTtl && !hasEnded && exists()) {
         head =
             Optional.of(
                 new Head(stored.isSet(), stored.expiration(), stored.expiration(), false, false));
-      } else if (saysAnything) {
-        // Fields may outlast the exact time by a moment, and must not get the next map's TTL.
+      } else if (hasTypeOrTtl) {
+        // A large map's fields expire up to a second after the map. Delete them, so that they do
+        // not reappear if the key is created again.
         boolean clears = stored.ttlChange().isPresent() && !exists();
         head = Optional.of(new Head(false, Expiration.NEVER, Expiration.NEVER, clears, false));
       } else {
@@ -206,7 +207,7 @@ public final class MapDraft {
     return head.orElseThrow();
   }
 
-  /** A map with a legacy TTL has no field that lives longer, so most maps need no further read. */
+  /** No field expires after its map's legacy TTL, so a field without a TTL rules one out. */
   private Expiration legacyExpiration() {
     Optional<Expiration> ofField = reads.peekExpiration();
     if (ofField.map(own -> !own.isExplicit()).orElseGet(reads::isKnownEmpty)) {

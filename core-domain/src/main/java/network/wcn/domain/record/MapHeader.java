@@ -138,7 +138,7 @@ public record MapHeader(
     return Optional.of(shown.map(tombstone::merge).orElse(tombstone));
   }
 
-  /** Returns the record that stores this header, or a tombstone if it says nothing. */
+  /** Returns the record that stores this header, or a tombstone if none is needed. */
   public StoredRecord toRecord(RecordVersion version) {
     long neededSeconds =
         Math.max(

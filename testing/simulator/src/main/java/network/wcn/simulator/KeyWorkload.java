@@ -141,7 +141,7 @@ final class KeyWorkload {
         });
   }
 
-  /** A plain read is no snapshot, but must not show what an update has replaced or deleted. */
+  /** A plain scan is not atomic, but must not return fields that were replaced or deleted. */
   private void scan(SimulatedKeyClient client, DescribedMap map, Runnable then) {
     long floor = map.latestContent();
     client.client.run(

@@ -28,7 +28,7 @@ final class MapSweeper implements AutoCloseable {
   /** TTL changes within this time share one sweep. */
   private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-  /** It rests so many times as long as it has worked. */
+  /** After each page, the thread pauses for this multiple of the time that the page took. */
   private static final int REST_FACTOR = 3;
 
   private final RecordReader store;

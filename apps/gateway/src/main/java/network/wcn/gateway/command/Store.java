@@ -182,7 +182,7 @@ public final class Store {
     }
   }
 
-  /** Inside a step, nothing can be done in several. */
+  /** Rethrows inside an atomic step, where a command cannot be split into smaller steps. */
   void rethrowInStep(KeyTooLargeException e) {
     if (isInStep()) {
       throw e;

@@ -20,8 +20,8 @@ import network.wcn.domain.replication.reads.StorageReads;
 /**
  * Answers an atomic read of a key at one replica, without a ballot and without writing.
  *
- * <p>The store gives no snapshot of several records. So the replica reads the key's log before and
- * after them, and tells the coordinator whether an update may be half visible.
+ * <p>The store cannot read several records atomically. So the replica reads the key's log before
+ * and after them, and tells the coordinator whether an update may be half visible.
  *
  * @see "docs/internals/atomic-keys.md#reads"
  */

@@ -47,7 +47,7 @@ final class KeyReadCoordination extends Coordination {
   /** The backoff of ballots derives from the hedge delay, which a read of all replicas lacks. */
   private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(20);
 
-  /** A proposer gives up long before that. */
+  /** No update stays pending for this long, because its coordinator times out first. */
   private static final long PENDING_SECONDS = 10;
 
   /** {@code digest} is what replies are compared by. */
@@ -151,7 +151,7 @@ final class KeyReadCoordination extends Coordination {
         || !showsNoHalfUpdate(agreeing)) {
       return false;
     }
-    // An update goes by the latest clock of its quorum, so it never revives what is gone here.
+    // An update uses the latest clock of its quorum, so it also sees these records as expired.
     long now =
         agreeing.values().stream()
             .mapToLong(
