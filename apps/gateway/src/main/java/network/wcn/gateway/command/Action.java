@@ -71,6 +71,14 @@ public sealed interface Action {
       return runOn(store.metered(reserve));
     }
 
+    /**
+     * Returns whether later reads of its keys must wait for it. A read that overtook a {@code
+     * WATCH} could return a value that is older than the watched version.
+     */
+    public boolean blocksReads() {
+      return writes || command.equals("watch");
+    }
+
     /** Returns whether it may empty a hash, which removes the TTL that later fields would get. */
     public boolean removesFields() {
       return command.equals("hdel") || command.equals("hgetdel") || command.equals("srem");

@@ -12,8 +12,8 @@ import network.wcn.gateway.command.Action;
 /**
  * Decides when the commands of one connection start, so that each gets the reply that it would get
  * if they ran one after another. A command waits for the earlier ones with which it shares a key,
- * unless both only read, or they name different fields of the same type of key. One that names no
- * key shares all. Not safe for use by several threads.
+ * unless both only read, or they name different fields of the same type of key. {@code WATCH}
+ * counts as a write. One that names no key shares all. Not safe for use by several threads.
  */
 final class KeyOrder {
   private final Map<Bytes, Set<Turn>> unfinished = new HashMap<>();
@@ -24,7 +24,7 @@ final class KeyOrder {
   static final class Turn {
     private final List<Bytes> keys;
     private final Set<Bytes> fields;
-    private final boolean writes;
+    private final boolean blocksReads;
     private final boolean removes;
     private final boolean isOfSet;
     private final Runnable start;
@@ -35,7 +35,7 @@ final class KeyOrder {
     /** {@code start} must not {@linkplain #finish finish} the command before it returns. */
     Turn(Action.Work work, Runnable start) {
       this.keys = work.keys();
-      this.writes = work.writes();
+      this.blocksReads = work.blocksReads();
       this.removes = work.removesFields();
       this.isOfSet = work.isOfSet();
       this.fields = work.fields();
@@ -56,7 +56,7 @@ final class KeyOrder {
     }
 
     private boolean conflictsWith(Turn other) {
-      return (writes || other.writes)
+      return (blocksReads || other.blocksReads)
           && (fields.isEmpty()
               || other.fields.isEmpty()
               || removes != other.removes

@@ -18,6 +18,23 @@ class KeyOrderTest {
         new Action.Work(command, keys, Set.of(Bytes.utf8(field)), true, null, null, null), start);
   }
 
+  @SuppressWarnings("NullAway") // The order never runs a command.
+  private static KeyOrder.Turn read(String command, Runnable start) {
+    List<Bytes> keys = List.of(Bytes.utf8("k"));
+    return new KeyOrder.Turn(
+        new Action.Work(command, keys, Set.of(), false, null, null, null), start);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"exists, true", "watch, false"})
+  void aReadWaitsForAWatchOfItsKeyButNotForAnotherRead(String first, boolean runTogether) {
+    KeyOrder order = new KeyOrder();
+    AtomicBoolean hasStarted = new AtomicBoolean();
+    order.add(read(first, () -> {}));
+    order.add(read("get", () -> hasStarted.set(true)));
+    assertEquals(runTogether, hasStarted.get());
+  }
+
   @ParameterizedTest
   @CsvSource({
     "hset, hset, true",
