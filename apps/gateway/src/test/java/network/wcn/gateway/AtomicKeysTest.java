@@ -60,6 +60,30 @@ class AtomicKeysTest {
             ":60");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "DEL k, SET k 1, GET k, $1, DEL k",
+    "DEL k, SADD k a, EXISTS k, :1, DEL k",
+    "HSET k a 1, HSET k b 2, HGET k b, $2, HDEL k b",
+    "DEL k, SET k 1, HGET k a, " + WRONG_TYPE + ", DEL k"
+  })
+  void aTransactionFailsIfAReadAfterWatchHasSeenAChangeThatWasUndone(
+      String setUp, String change, String read, String seen, String undo) throws IOException {
+    try (RespClient other = gateway.connect()) {
+      var _ = send(setUp, "WATCH k");
+      var _ = other.pipeline(List.of(change));
+      assertThat(send(read)).containsExactly(seen);
+      var _ = other.pipeline(List.of(undo));
+    }
+    assertThat(send("MULTI", "SET k new", "EXEC", "TYPE k").getLast()).isNotEqualTo("+string");
+  }
+
+  @Test
+  void aWatchedHashCanBeReadAfterItHasGrownTooLargeForOneStep() {
+    var _ = send("WATCH h", "HSET h " + fields(1_025));
+    assertThat(send("HGET h f7", "HLEN h")).containsExactly("$1", ":1025");
+  }
+
   @Test
   void aScriptMayReadTheFieldsOfALargeHashOneByOne() {
     String sum =

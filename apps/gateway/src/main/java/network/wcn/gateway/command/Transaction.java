@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -33,18 +32,11 @@ final class Transaction {
 
   private static final int DESCRIPTION_BYTES = Script.MAX_SOURCE_BYTES;
 
-  /** A watched key, with its version once that has been read. */
-  private record Watched(Store store, Bytes key, CompletableFuture<Optional<KeyVersion>> version) {
-    boolean isUnchangedIn(Store now) {
-      return version.isDone() && version.resultNow().equals(versionOf(now, key));
-    }
-  }
-
   /** A command that waits for {@code EXEC}. */
   record Queued(Command command, Arguments arguments) {}
 
   private final Session session;
-  private final List<Watched> watched = new ArrayList<>();
+  private final List<WatchedKey> watched = new ArrayList<>();
   private final List<Queued> queued = new ArrayList<>();
   private boolean isOpen;
   private Optional<String> abortError = Optional.empty();
@@ -127,8 +119,18 @@ final class Transaction {
     }
   }
 
-  private static Optional<KeyVersion> versionOf(Store store, Bytes key) {
-    return store.read(key, Wanted.VALUES, step -> step.key(key).version());
+  /** Returns the work of a command, which also checks its key if it reads one that is watched. */
+  Action.Work workOf(Command.OfRecords command, Arguments arguments) {
+    Action.Work work = Action.Work.of(command, arguments, session.store());
+    if (watched.isEmpty() || work.writes() || work.keys().size() != 1) {
+      return work;
+    }
+    Wanted wanted = command.wantedFor(arguments);
+    return watched.stream()
+        .filter(each -> work.keys().contains(each.key()) && each.store().isSameAs(work.store()))
+        .findFirst()
+        .map(each -> work.withSteps(store -> each.read(store, wanted, work.steps())))
+        .orElse(work);
   }
 
   private void count(Arguments arguments) {
@@ -176,10 +178,8 @@ final class Transaction {
     }
     count(arguments);
     List<Bytes> keys = arguments.from(1).stream().distinct().toList();
-    List<Watched> added =
-        keys.stream()
-            .map(key -> new Watched(session.store(), key, new CompletableFuture<>()))
-            .toList();
+    List<WatchedKey> added =
+        keys.stream().map(key -> new WatchedKey(session.store(), key)).toList();
     watched.addAll(added);
     return new Action.Work(
         "watch",
@@ -188,7 +188,7 @@ final class Transaction {
         /* writes= */ false,
         session.store(),
         store -> {
-          Store.forEach(added, each -> each.version.complete(versionOf(store, each.key)));
+          Store.forEach(added, each -> each.begin(store));
           return Reply.OK;
         });
   }
@@ -197,7 +197,7 @@ final class Transaction {
     if (!isOpen) {
       throw new ErrorReplyException("ERR EXEC without MULTI");
     }
-    List<Watched> conditions = List.copyOf(watched);
+    List<WatchedKey> conditions = List.copyOf(watched);
     List<Queued> commands = List.copyOf(queued);
     Optional<String> error = abortError;
     clear();
@@ -230,7 +230,7 @@ final class Transaction {
             .toList());
   }
 
-  private record Run(List<Watched> watched, List<Action> queued, Wanted wanted) {
+  private record Run(List<WatchedKey> watched, List<Action> queued, Wanted wanted) {
     private Stream<Action.Work> work() {
       return queued.stream().filter(Action.Work.class::isInstance).map(Action.Work.class::cast);
     }
@@ -239,7 +239,8 @@ final class Transaction {
       return work().anyMatch(each -> each.keys().isEmpty())
           ? List.of()
           : Stream.concat(
-                  watched.stream().map(Watched::key), work().flatMap(each -> each.keys().stream()))
+                  watched.stream().map(WatchedKey::key),
+                  work().flatMap(each -> each.keys().stream()))
               .distinct()
               .toList();
     }
@@ -277,9 +278,9 @@ final class Transaction {
     }
 
     /** A key that could be watched and no longer can has changed. */
-    private static boolean isUnchanged(Watched watched) {
+    private static boolean isUnchanged(WatchedKey watched) {
       try {
-        return watched.isUnchangedIn(watched.store);
+        return watched.isUnchangedIn(watched.store());
       } catch (ErrorReplyException | KeyTooLargeException _) {
         return false;
       }
@@ -288,7 +289,7 @@ final class Transaction {
     private boolean isOfOneKey(Store store) {
       return keys().size() == 1
           && work().allMatch(each -> each.store().isSameAs(store))
-          && watched.stream().allMatch(each -> each.store.isSameAs(store));
+          && watched.stream().allMatch(each -> each.store().isSameAs(store));
     }
 
     private boolean isOfString(Store store) {
