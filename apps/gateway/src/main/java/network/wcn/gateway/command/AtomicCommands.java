@@ -8,12 +8,15 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.client.RecordHandle;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
@@ -55,6 +58,35 @@ final class AtomicCommands {
         return read.apply(store, pagesOf(type, store, arguments));
       }
     };
+  }
+
+  /**
+   * Returns the first page of a scan from one step, so that a small key is read atomically. Returns
+   * nothing if the page does not fit, or if no step can begin.
+   *
+   * @param count is called after the check of the key's type
+   */
+  static Optional<MapPage> firstPage(
+      KeyType type, Store store, Arguments arguments, IntSupplier count) {
+    if (store.isInStep() || !store.hasAtomicKeys()) {
+      return Optional.empty();
+    }
+    try {
+      return store.read(
+          arguments.key(),
+          Wanted.SMALL_MAP.and(Wanted.VALUES),
+          step -> {
+            if (!(contentOf(type, step, arguments) instanceof DraftHash content)) {
+              return Optional.empty();
+            }
+            int wanted = count.getAsInt();
+            MapPage page = content.firstPage(Math.min(wanted, KeySelection.MAX_MAP_FIELDS));
+            return Optional.of(page)
+                .filter(_ -> !page.hasNext() || page.entries().size() == wanted);
+          });
+    } catch (KeyTooLargeException _) {
+      return Optional.empty();
+    }
   }
 
   /** Checks the key's type, and returns its hash or set for reads in pages. */

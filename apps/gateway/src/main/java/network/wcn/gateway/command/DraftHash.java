@@ -84,11 +84,25 @@ record DraftHash(MapDraft map, Expiration defaultExpiration) implements Hash {
     List<MapEntry> entries = new ArrayList<>();
     forEach((name, value) -> {
       if (after.stream().allMatch(cursor -> FieldOrder.INSTANCE.compare(name, cursor) > 0)) {
-        entries.add(
-            new MapEntry(name, new LiveRecord(value, Expiration.NEVER, RecordVersion.NONE)));
+        entries.add(entry(name, value));
       }
     });
     return new MapPage(entries, /* hasNext= */ false);
+  }
+
+  /** Returns the first {@code count} fields, whatever the size of the map. */
+  MapPage firstPage(int count) {
+    List<Bytes> names = map.firstNames(count + 1);
+    return new MapPage(
+        names.stream()
+            .limit(count)
+            .map(name -> entry(name, map.field(name).value().orElseThrow()))
+            .toList(),
+        /* hasNext= */ names.size() > count);
+  }
+
+  private static MapEntry entry(Bytes name, Bytes value) {
+    return new MapEntry(name, new LiveRecord(value, Expiration.NEVER, RecordVersion.NONE));
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapPage;
@@ -104,10 +105,8 @@ final class HashCommands {
   /** Returns the handler of {@code HSCAN} or {@code SSCAN}. */
   static Command.Handler scan(KeyType type) {
     return (store, arguments) -> {
-      HashContent content = AtomicCommands.pagesOf(type, store, arguments);
-      Optional<Bytes> after = position(store, arguments);
+      MapPage page = page(type, store, arguments);
       ScanOptions options = ScanOptions.read(arguments, 3);
-      MapPage page = content.page(options.count(), after);
       long cursor =
           page.hasNext()
               ? store.cursors().add(arguments.key(), page.entries().getLast().field())
@@ -124,6 +123,19 @@ final class HashCommands {
               .toList();
       return Reply.array(Reply.of(Long.toString(cursor)), new Reply.Array(matching));
     };
+  }
+
+  private static MapPage page(KeyType type, Store store, Arguments arguments) {
+    IntSupplier count = () -> ScanOptions.read(arguments, 3).count();
+    Optional<MapPage> first =
+        arguments.findInteger(2).orElse(-1) == 0
+            ? AtomicCommands.firstPage(type, store, arguments, count)
+            : Optional.empty();
+    return first.orElseGet(() -> {
+      HashContent content = AtomicCommands.pagesOf(type, store, arguments);
+      Optional<Bytes> after = position(store, arguments);
+      return content.page(count.getAsInt(), after);
+    });
   }
 
   private static Optional<Bytes> position(Store store, Arguments arguments) {

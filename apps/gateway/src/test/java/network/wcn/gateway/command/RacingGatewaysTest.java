@@ -125,6 +125,16 @@ class RacingGatewaysTest {
         reply -> assertEquals(Reply.Nil.INSTANCE, reply));
   }
 
+  @Test
+  void theFirstPageOfAHashNeverShowsTheSetThatReplacesIt() {
+    var _ = run(other, "HSET h field 1");
+    Reply ofHash = run(other, "HSCAN h 0");
+    cut.set(() -> assertEquals(Reply.of(1), run(other, "DEL h; SADD h member")));
+    callsUntilCut.set(1);
+
+    assertEquals(ofHash, run(one, "HSCAN h 0"));
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {1, 200})
   void aWriteAfterDelThroughAFasterGatewayIsKept(int size) {
