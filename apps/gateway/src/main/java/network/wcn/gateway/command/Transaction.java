@@ -115,7 +115,8 @@ final class Transaction {
     } else {
       store.requireNonAtomic(
           Unsupported.NON_ATOMIC.refusalSaying(
-              ON_HASH + " is not supported: " + Unsupported.NO_ATOMIC_KEYS.reason()));
+              "%s is not supported: %s (see docs/use/atomic-keys.md#requirements)"
+                  .formatted(ON_HASH, Unsupported.NO_ATOMIC_KEYS.reason())));
     }
   }
 
