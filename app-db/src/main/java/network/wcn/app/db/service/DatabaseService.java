@@ -17,6 +17,7 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.conditional.LocalKeyDecision;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.port.metrics.CallMetrics;
@@ -53,6 +54,7 @@ final class DatabaseService implements RpcService {
   private final ReaderThreads readers;
   private final KeyLister lister;
   private final GroupCommitter committer;
+  private final LocalUpdates localUpdates;
   private final FutureVersionCheck futureVersions;
   private final SignatureGuard signatures;
   private final BulkTransfers transfers;
@@ -83,6 +85,7 @@ final class DatabaseService implements RpcService {
     this.readers = readers;
     this.lister = lister;
     this.committer = committer;
+    this.localUpdates = new LocalUpdates(committer, clock);
     this.futureVersions = futureVersions;
     this.signatures = signatures;
     this.transfers = transfers;
@@ -154,6 +157,9 @@ final class DatabaseService implements RpcService {
               failure ->
                   failure.ifPresentOrElse(
                       call::refuse, () -> call.answer(futureVersions.responseTo(request, DONE))));
+      case ReplicaStep.CommitGuarded(var request, LocalKeyDecision update) ->
+          localUpdates.submit(
+              update, call, response -> call.answer(futureVersions.responseTo(request, response)));
       case ReplicaStep.CommitGuarded(var request, var write) ->
           committer.submit(
               write,
@@ -202,8 +208,12 @@ final class DatabaseService implements RpcService {
         || call.isOverdue()) {
       return false;
     }
+    long millis = unixMillis();
+    if (localUpdates.takesOver(read, call)) {
+      return true;
+    }
     try {
-      call.answer(read.answer(cached.get(), () -> false, unixMillis()));
+      call.answer(read.answer(cached.get(), () -> false, millis));
       return true;
     } catch (NotCachedException | StoreException _) {
       return false; // A reader thread reads it, or reports the fault.
@@ -214,9 +224,13 @@ final class DatabaseService implements RpcService {
     if (call.isOverdue()) {
       return call::drop;
     }
+    long millis = unixMillis();
+    if (localUpdates.takesOver(read, call)) {
+      return () -> {};
+    }
     StorageResponse response;
     try {
-      response = store.reading(records -> read.answer(records, call::isOverdue, unixMillis()));
+      response = store.reading(records -> read.answer(records, call::isOverdue, millis));
     } catch (RuntimeException failure) {
       response = StorageResponse.of(StoreRefusals.log("A read", failure));
     }

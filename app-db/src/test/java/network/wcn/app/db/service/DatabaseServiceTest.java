@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -23,12 +24,20 @@ import java.util.stream.Stream;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.ValueCodec;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.ops.DiskBudget;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
@@ -37,6 +46,8 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -51,6 +62,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -76,16 +88,22 @@ class DatabaseServiceTest {
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final ReaderThreads readers = new ReaderThreads(2, 16, Ticker.system(), metrics);
   private volatile DiskBudget.Level level = DiskBudget.Level.ALL_WRITES;
+  private volatile CompletableFuture<?> sync = CompletableFuture.completedFuture(true);
   private final GroupCommitter committer =
       new GroupCommitter(
           store,
-          store::apply,
+          this::applyOnceSynced,
           () -> level,
           new GroupCommitter.Bounds(16, 1 << 24),
           new EngineGcTime(Samples.CLOCK),
           Ticker.system(),
           metrics);
   private final DatabaseService service = serviceFor(new AllowedPeers(Set.of()), Ticker.system());
+
+  private List<MergeResult> applyOnceSynced(List<Merge> merges) {
+    var _ = sync.join();
+    return store.apply(merges);
+  }
 
   private DatabaseService serviceFor(AllowedPeers allowed, Ticker ticker) {
     return new DatabaseService(
@@ -121,9 +139,13 @@ class DatabaseServiceTest {
   }
 
   private StorageResponse ask(StorageRequest request) {
+    return begin(request).response();
+  }
+
+  private RecordedCall begin(StorageRequest request) {
     RecordedCall call = RecordedCall.of(Samples.PEER, request, Samples.soon());
     service.serve(call);
-    return call.response();
+    return call;
   }
 
   private boolean isAnsweredTooLate(Operation operation) {
@@ -179,6 +201,44 @@ class DatabaseServiceTest {
     ask(ReplicaMessages.toWire(new ReplicaRequest.Decide(delete, NOW_SECONDS), 0));
 
     assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), ask(GET));
+  }
+
+  /** Otherwise it could see a key as expired whose TTL that update removes. */
+  @Test
+  void anAtomicReadDoesNotOvertakeAnUpdateAtTheOnlyReplica() {
+    KeySelection selection = Wanted.VALUES.selectionOf(new MapKey(NAMESPACE, KEY));
+    StorageRequest read =
+        ReplicaMessages.toWire(
+            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS), 0);
+    KeyDraft draft = draftOf(selection, ask(read));
+    draft.single().set(VALUE, IN_AN_HOUR);
+    KeyDraft.Result result = draft.result();
+    var update =
+        new Operation.UpdateKey(
+            result.condition(), result.change(), new UpdateId(1, 1, VERSION), new Turn(VERSION, 0));
+    CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
+    sync = slowSync;
+
+    var _ = begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS), 0));
+    RecordedCall reading = begin(read);
+    ask(GET);
+    slowSync.complete(true);
+
+    assertEquals(Optional.of(VALUE), draftOf(selection, reading.response()).single().value());
+  }
+
+  private static KeyDraft draftOf(KeySelection selection, StorageResponse response) {
+    ReplicaMetadata metadata =
+        assertInstanceOf(StorageResponse.Succeeded.class, response).metadata().orElseThrow();
+    KeyView view = assertInstanceOf(ReplicaMetadata.OfKey.class, metadata).view();
+    return new KeyDraft(
+        new LoadedKey(
+            selection,
+            view.snapshot(NOW_SECONDS).at(NOW_SECONDS * 1_000),
+            Optional.of(LegacyTtl.NONE),
+            false),
+        ValueCodec.PLAIN,
+        TimeToLive.MAX);
   }
 
   @Test
