@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"crypto/sha1"
 	"fmt"
 	"io"
 	"net"
@@ -24,6 +25,7 @@ type failure int
 const (
 	none failure = iota
 	notApplied
+	refused // Not applied either.
 	unknown
 )
 
@@ -36,26 +38,47 @@ type connection struct {
 	input  *bufio.Reader
 }
 
-func (c *connection) run(each request) ([]any, failure) {
+// send writes requests as one pipeline, and tells whether there was a connection for that.
+func (c *connection) send(requests pipeline) bool {
 	if c.socket == nil {
 		socket, err := net.Dial("tcp", "127.0.0.1:"+c.port)
 		if err != nil {
-			return nil, notApplied
+			return false
 		}
 		c.socket, c.input = socket, bufio.NewReader(socket)
 	}
-	reply, err := c.exchange(linesOf(each))
-	if err != nil {
-		c.socket.Close()
-		c.socket = nil
-		return nil, unknown
+	var text strings.Builder
+	for _, each := range requests {
+		for _, words := range linesOf(each) {
+			fmt.Fprintf(&text, "*%d\r\n", len(words))
+			for _, word := range words {
+				fmt.Fprintf(&text, "$%d\r\n%s\r\n", len(word), word)
+			}
+		}
+	}
+	// After an error here, receive fails too.
+	c.socket.SetDeadline(time.Now().Add(time.Minute))
+	io.WriteString(c.socket, text.String())
+	return true
+}
+
+// receive returns the replies to the commands of the next request that was sent.
+func (c *connection) receive(each request) ([]any, failure) {
+	var reply any
+	for range linesOf(each) {
+		var err error
+		if reply, err = c.read(); err != nil {
+			return nil, unknown
+		}
 	}
 	if text, isError := reply.(errorReply); isError {
 		switch code := strings.Fields(string(text))[0]; {
 		case code == "UNKNOWN" || strings.Contains(string(text), "may still take effect"):
 			return nil, unknown
-		case code == "TRYAGAIN" || code == "NOPERM" || code == "EXECABORT":
+		case code == "TRYAGAIN":
 			return nil, notApplied
+		case code == "NOPERM" || code == "EXECABORT":
+			return []any{reply}, refused
 		}
 	}
 	if list, isList := reply.([]any); isList && each.wrapper != "" {
@@ -64,37 +87,29 @@ func (c *connection) run(each request) ([]any, failure) {
 	return []any{reply}, none
 }
 
-func linesOf(each request) [][]string {
-	switch each.wrapper {
-	case "MULTI":
-		return append(append([][]string{{"MULTI"}}, each.commands...), []string{"EXEC"})
-	case "EVAL":
-		words := []string{"EVAL", script, "1", each.key}
-		for _, command := range each.commands {
-			words = append(words, strings.Join(command, " "))
-		}
-		return [][]string{words}
-	default:
-		return each.commands
+func (c *connection) close() {
+	if c.socket != nil {
+		c.socket.Close()
+		c.socket = nil
 	}
 }
 
-// exchange sends a pipeline, and returns its last reply.
-func (c *connection) exchange(lines [][]string) (reply any, err error) {
-	var text strings.Builder
-	for _, words := range lines {
-		fmt.Fprintf(&text, "*%d\r\n", len(words))
-		for _, word := range words {
-			fmt.Fprintf(&text, "$%d\r\n%s\r\n", len(word), word)
-		}
+func linesOf(each request) [][]string {
+	switch each.wrapper {
+	case "":
+		return each.commands
+	case "MULTI":
+		return append(append([][]string{{"MULTI"}}, each.commands...), []string{"EXEC"})
 	}
-	if err = c.socket.SetDeadline(time.Now().Add(time.Minute)); err == nil {
-		_, err = io.WriteString(c.socket, text.String())
+	words := []string{each.wrapper, script, "1", each.key}
+	for _, command := range each.commands {
+		words = append(words, strings.Join(command, " "))
 	}
-	for i := 0; i < len(lines) && err == nil; i++ {
-		reply, err = c.read()
+	if !strings.HasPrefix(each.wrapper, "EVALSHA") {
+		return [][]string{words}
 	}
-	return reply, err
+	words[1] = fmt.Sprintf("%x", sha1.Sum([]byte(script)))
+	return [][]string{{"SCRIPT", "LOAD", script}, words}
 }
 
 func (c *connection) read() (any, error) {

@@ -11,6 +11,9 @@ import (
 // A gateway that guesses a key estimates the replicas' time, and may be off by so much.
 const slackMicros = 400_000
 
+// Whether a field's TTL outlasts a shorter TTL of its hash. It does in Redis, but not in the gateway.
+var hasRedisFieldTtls bool
+
 const wrongType = errorReply("WRONGTYPE")
 
 type field struct {
@@ -23,67 +26,110 @@ type state struct {
 	kind     string // Empty if the key does not exist.
 	value    string
 	fields   map[string]field
-	ttl      int64 // In milliseconds, as it was given; 0 for none.
+	ttl      string // A result of sizeOfTtl, or empty for none.
 	earliest int64
 	latest   int64
 }
 
-// step returns the states that a request can leave, given its replies.
-func step(before state, each request) []any {
-	var starts []state
-	if before.ttl == 0 || each.start <= before.latest {
-		starts = append(starts, before)
-	}
-	if before.ttl != 0 && each.end >= before.earliest {
-		starts = append(starts, state{})
-	}
-	var results []any
-	for _, start := range starts {
-		results = append(results, run(start, each, 0)...)
-	}
-	return results
-}
-
-func run(current state, each request, index int) []any {
+// run returns the states that a request's commands can leave, from one of them on.
+func run(current state, each request, index int) []state {
 	if index == len(each.commands) {
-		return []any{current}
+		return []state{current}
 	}
 	words := each.commands[index]
 	choices := []string{""}
 	if words[0] == "SPOP" && current.kind == "set" {
 		choices = slices.Sorted(maps.Keys(current.fields))
 	}
-	var results []any
+	var results []state
 	for _, popped := range choices {
 		next := current
 		next.fields = maps.Clone(current.fields)
-		expected := next.apply(words, popped, each)
+		expected := next.apply(basicForm(words), popped, each)
 		if next.kind != "string" && len(next.fields) == 0 {
 			next = state{}
 		}
-		if each.replies == nil || index < len(each.replies) && canonical(words[0], expected) == canonical(words[0], each.replies[index]) {
+		if each.replies == nil || index < len(each.replies) && canonical(words[0], expected, each) == canonical(words[0], each.replies[index], each) {
 			results = append(results, run(next, each, index+1)...)
+			if words[0] == "PEXPIREAT" && next.kind != "" && each.end >= next.earliest {
+				results = append(results, run(state{}, each, index+1)...) // A past time deletes at once.
+			}
 		}
 	}
 	return results
 }
 
+// basicForm rewrites a command as the one that the model has for it.
+func basicForm(words []string) []string {
+	rename := func(name string, more ...string) []string { return slices.Concat([]string{name}, words[1:], more) }
+	switch words[0] {
+	case "UNLINK":
+		return rename("DEL")
+	case "TOUCH":
+		return rename("EXISTS")
+	case "PTTL", "EXPIRETIME", "PEXPIRETIME":
+		return rename("TTL")
+	case "HPTTL", "HEXPIRETIME", "HPEXPIRETIME":
+		return rename("HTTL")
+	case "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT":
+		return rename("HEXPIRE") // A field's TTL never ends during the history.
+	case "EXPIRE":
+		return []string{"PEXPIRE", words[1], words[2] + "000"}
+	case "EXPIREAT":
+		return []string{"PEXPIREAT", words[1], words[2] + "000"}
+	case "SETEX":
+		return []string{"SET", words[1], words[3], "PX", words[2] + "000"}
+	case "PSETEX":
+		return []string{"SET", words[1], words[3], "PX", words[2]}
+	case "MSET":
+		return rename("SET")
+	case "MSETNX":
+		return rename("SETNX")
+	case "INCR":
+		return rename("INCRBY", "1")
+	case "DECR":
+		return rename("INCRBY", "-1")
+	case "DECRBY":
+		return []string{"INCRBY", words[1], "-" + words[2]}
+	}
+	return words
+}
+
+// sizeOfTtl tells which of the three TTLs of the templates has so many milliseconds left.
+func sizeOfTtl(millis int64) string {
+	switch {
+	case millis < fieldTtlMillis/2:
+		return "S"
+	case millis < longTtlMillis/2:
+		return "M"
+	}
+	return "L"
+}
+
 // canonical leaves out what Redis does not define: orders, exact TTLs and the texts of errors.
-func canonical(command string, reply any) string {
+func canonical(command string, reply any, each request) string {
 	switch own := reply.(type) {
 	case errorReply:
 		return "error " + strings.Fields(string(own))[0]
 	case int64:
-		if strings.HasSuffix(command, "TTL") && own >= 0 {
-			return "some"
+		isTime := strings.HasSuffix(command, "EXPIRETIME")
+		if own < 0 || !isTime && !strings.HasSuffix(command, "TTL") {
+			break
 		}
+		if !strings.HasPrefix(strings.TrimPrefix(command, "H"), "P") {
+			own *= 1000
+		}
+		return sizeOfTtl(own - count(isTime)*each.start/1000)
 	case []any:
+		if ofPage, isScan := map[string]string{"HSCAN": "HGETALL", "SSCAN": "SMEMBERS"}[command]; isScan && len(own) == 2 {
+			return fmt.Sprint(own[0], canonical(ofPage, own[1], each))
+		}
 		var parts []string
 		for i, element := range own {
 			if command == "HGETALL" && i%2 == 1 {
-				parts[i/2] += "=" + canonical(command, element)
+				parts[i/2] += "=" + canonical(command, element, each)
 			} else {
-				parts = append(parts, canonical(command, element))
+				parts = append(parts, canonical(command, element, each))
 			}
 		}
 		if slices.Contains([]string{"HGETALL", "HKEYS", "HVALS", "SMEMBERS"}, command) {
@@ -94,6 +140,11 @@ func canonical(command string, reply any) string {
 	return fmt.Sprint(reply)
 }
 
+func integer(word string) int64 {
+	number, _ := strconv.ParseInt(word, 10, 64)
+	return number
+}
+
 func count(isTrue bool) int64 {
 	if isTrue {
 		return 1
@@ -102,9 +153,12 @@ func count(isTrue bool) int64 {
 }
 
 func (s *state) expire(millis string, each request) {
-	s.ttl, _ = strconv.ParseInt(millis, 10, 64)
-	s.earliest = each.start + 1000*s.ttl - slackMicros
-	s.latest = each.end + 1000*s.ttl + slackMicros
+	s.expireBetween(each.start+1000*integer(millis), each.end+1000*integer(millis), each)
+}
+
+func (s *state) expireBetween(fromMicros, toMicros int64, each request) {
+	s.ttl = sizeOfTtl((fromMicros - each.start) / 1000)
+	s.earliest, s.latest = fromMicros-slackMicros, toMicros+slackMicros
 	for name, own := range s.fields {
 		s.fields[name] = field{own.value, own.hasTtl && s.keepsFieldTtls()}
 	}
@@ -112,32 +166,35 @@ func (s *state) expire(millis string, each request) {
 
 // keepsFieldTtls is the gateway's one difference here: a hash's TTL replaces longer ones of fields.
 func (s *state) keepsFieldTtls() bool {
-	return s.ttl == 0 || s.ttl == longTtlMillis
+	return s.ttl != "S" || hasRedisFieldTtls
 }
 
 func (s *state) apply(words []string, popped string, each request) any {
 	exists := s.kind != ""
 	switch words[0] {
-	case "DEL", "UNLINK":
+	case "DEL":
 		*s = state{}
 		return count(exists)
 	case "EXISTS":
 		return count(exists)
 	case "TYPE":
 		return map[bool]string{true: s.kind, false: "none"}[exists]
-	case "TTL", "PTTL":
-		return count(exists) + count(s.ttl != 0) - 2
+	case "TTL":
+		return ttlReply(exists, s.ttl)
 	case "PEXPIRE":
-		isAllowed := exists && (len(words) == 3 || s.ttl == 0)
+		isAllowed := exists && (len(words) == 3 || s.ttl == "")
 		if isAllowed {
 			s.expire(words[2], each)
 		}
 		return count(isAllowed)
+	case "PEXPIREAT":
+		s.expireBetween(1000*integer(words[2]), 1000*integer(words[2]), each)
+		return count(exists)
 	case "PERSIST":
-		hadTtl := s.ttl != 0
-		s.ttl, s.earliest, s.latest = 0, 0, 0
+		hadTtl := s.ttl != ""
+		s.ttl, s.earliest, s.latest = "", 0, 0
 		return count(hadTtl)
-	case "SET", "SETNX", "PSETEX", "MGET":
+	case "SET", "SETNX", "MGET":
 		return s.applyToAnyType(words, each)
 	}
 	kind := "string"
@@ -158,6 +215,13 @@ func (s *state) apply(words []string, popped string, each request) any {
 	return s.applyToMap(words, popped)
 }
 
+func ttlReply(exists bool, ttl string) any {
+	if ttl != "" {
+		return ttl
+	}
+	return count(exists) - 2
+}
+
 func (s *state) stringOrNil() any {
 	if s.kind != "string" {
 		return nil
@@ -175,8 +239,9 @@ func (s *state) applyToAnyType(words []string, each request) any {
 			*s = state{kind: "string", value: words[2]}
 		}
 		return count(!exists)
-	case words[0] == "PSETEX":
-		words = []string{"SET", words[1], words[3], "PX", words[2]}
+	case words[len(words)-1] == "KEEPTTL":
+		s.kind, s.value, s.fields = "string", words[2], nil
+		return "OK"
 	case len(words) == 4 && exists == (words[3] == "NX"):
 		return nil
 	}
@@ -192,6 +257,8 @@ func (s *state) applyToString(words []string, each request) any {
 	switch words[0] {
 	case "STRLEN":
 		return int64(len(s.value))
+	case "GETRANGE":
+		return s.value[min(int(integer(words[2])), len(s.value)):]
 	case "GETSET":
 		*s = state{kind: "string", value: words[2]}
 	case "GETDEL":
@@ -206,20 +273,23 @@ func (s *state) applyToString(words []string, each request) any {
 	case "APPEND":
 		s.kind, s.value = "string", s.value+words[2]
 		return int64(len(s.value))
-	case "INCR", "DECRBY":
+	case "INCRBY", "INCRBYFLOAT":
 		s.kind = "string"
-		return add(&s.value, map[string]int64{"INCR": 1, "DECRBY": -2}[words[0]])
+		return add(&s.value, words)
 	}
 	return old
 }
 
-func add(value *string, amount int64) any {
-	number, err := strconv.ParseInt(*value, 10, 64)
-	if *value != "" && (err != nil || fmt.Sprint(number) != *value) {
+// add runs an increment. Amounts are integers, because Redis and the gateway round differently.
+func add(value *string, words []string) any {
+	isFloat := strings.HasSuffix(words[0], "FLOAT")
+	number := integer(*value)
+	if *value != "" && !isFloat && fmt.Sprint(number) != *value {
 		return errorReply("ERR")
 	}
-	*value = fmt.Sprint(number + amount)
-	return number + amount
+	number += integer(words[len(words)-1])
+	*value = fmt.Sprint(number)
+	return number
 }
 
 func (s *state) applyToMap(words []string, popped string) any {
@@ -237,6 +307,10 @@ func (s *state) applyToMap(words []string, popped string) any {
 			pairs = append(pairs, name, s.fields[name].value)
 		}
 		return pairs
+	case "HSCAN":
+		return []any{"0", s.applyToMap([]string{"HGETALL"}, "")}
+	case "SSCAN":
+		return []any{"0", s.applyToMap([]string{"SMEMBERS"}, "")}
 	case "SPOP":
 		delete(s.fields, popped)
 		return map[bool]any{true: popped}[popped != ""]
@@ -248,7 +322,7 @@ func (s *state) applyToMap(words []string, popped string) any {
 	case "HSETEX":
 		s.setAll(words[6:], s.keepsFieldTtls())
 		return int64(1)
-	case "HGET", "HEXISTS", "HSTRLEN", "HSETNX", "HINCRBY", "SISMEMBER":
+	case "HGET", "HEXISTS", "HSTRLEN", "HSETNX", "HINCRBY", "HINCRBYFLOAT", "SISMEMBER":
 		return s.each(words[2:3], s.ofField(words))[0]
 	case "HDEL", "SREM", "SADD":
 		var sum int64
@@ -298,8 +372,8 @@ func (s *state) ofField(words []string) fieldStep {
 				s.fields[name] = field{value: map[bool]string{true: words[len(words)-1]}[s.kind == "hash"]}
 			}
 			return count(!exists)
-		case "HINCRBY":
-			sum := add(&old.value, 1)
+		case "HINCRBY", "HINCRBYFLOAT":
+			sum := add(&old.value, words)
 			s.fields[name] = old
 			return sum
 		case "HDEL", "SREM":
@@ -308,7 +382,7 @@ func (s *state) ofField(words []string) fieldStep {
 		case "HGETDEL":
 			delete(s.fields, name)
 		case "HTTL":
-			return count(exists) + count(old.hasTtl) - 2
+			return ttlReply(exists, map[bool]string{true: "M"}[old.hasTtl])
 		case "HEXPIRE", "HGETEX", "HPERSIST":
 			if exists {
 				s.fields[name] = field{old.value, words[0] != "HPERSIST" && s.keepsFieldTtls()}

@@ -1,6 +1,7 @@
 package network.wcn.devnet;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +29,12 @@ class RedisHistoryIT {
   private static final Path RESULTS = Path.of("target/porcupine").toAbsolutePath();
   private static final Path CHECKER = RESULTS.resolve("redis-checker");
   private static final Class<?> GATEWAY_MAIN = network.wcn.gateway.Main.class;
+  private static final String AHEAD = "+0.3s";
+  private static final String BEHIND = "-0.3s";
+
+  /** The rarest fault needs one or two attempts on average. */
+  private static final int MAX_ATTEMPTS = 30;
+
   private static final int LEGAL = 0;
   private static final int ILLEGAL = 1;
   private static final Pattern SERVING = Pattern.compile("\"Serving\".*\"port\":(\\d+),\"tls\"");
@@ -45,11 +52,15 @@ class RedisHistoryIT {
             .directory(Path.of("src/test/go/redis-checker").toFile()));
   }
 
-  /** Each gateway is a child of faketime. */
+  /**
+   * Each gateway is a child of faketime, which must exit by itself. If it is killed, it leaves a
+   * semaphore behind, and a later faketime with the same process ID cannot start.
+   */
   @AfterEach
-  void stopGateways() {
+  void stopGateways() throws InterruptedException {
     for (ChildProcess gateway : gateways) {
       gateway.handle().children().forEach(ProcessHandle::destroyForcibly);
+      int _ = gateway.awaitExit();
       gateway.close();
     }
   }
@@ -58,7 +69,8 @@ class RedisHistoryIT {
   void expiryKillsAndAMigrationLeaveAHistoryOfRedis() throws Exception {
     try (TestDevnet network = start()) {
       CommandRun _ = network.owner("admin", "release", "finalize", "--yes");
-      try (ChildProcess checker = check(".*", startGateways(network))) {
+      List<String> ports = List.of(startGateway(network, AHEAD), startGateway(network, BEHIND));
+      try (ChildProcess checker = check("redis", ports)) {
         awaitReplies(checker, 20);
         kill(network, checker, "1/db", "2/db");
         kill(network, checker, "3/db", "4/node-1", "5/node-1");
@@ -70,18 +82,55 @@ class RedisHistoryIT {
     }
   }
 
-  /** Until a network is finalized, gateways keep hashes as release 0.6.0 does. */
+  /**
+   * Until a network is finalized, gateways keep hashes as release 0.6.0 does. Each load must be
+   * rejected for the one fault that it provokes, and only the last has gateways with unequal
+   * clocks.
+   */
   @Test
   void hashesWithoutAtomicKeysAreCaught() throws Exception {
     try (TestDevnet network = start()) {
-      List<String> ports = startGateways(network);
-      for (String commands : List.of("HSETNX|PEXPIRE", "HMSET|PEXPIRE|DEL|TTL", "HMSET|DEL|HGET")) {
-        try (ChildProcess checker = check(commands, ports)) {
-          awaitReplies(checker, 10);
-          assertEquals(ILLEGAL, verdictOf(checker), commands);
+      String ahead = startGateway(network, AHEAD);
+
+      String takeLock = "HSETNX K lock V";
+      assertCaught(
+          "two-holders",
+          "HSETNX .* -> .1.",
+          List.of(ahead),
+          takeLock + ";PEXPIRE K 100" + (";" + takeLock).repeat(6),
+          takeLock,
+          takeLock,
+          takeLock);
+      // The DEL must span an HMSET and half of a PEXPIRE, so its gateway runs without the JIT.
+      assertCaught(
+          "lost-ttl",
+          "TTL .* -> .-1.",
+          List.of(ahead, startGateway(network, AHEAD, "-Xint")),
+          "HMSET K V V;PEXPIRE K L;TTL K",
+          "2nd DEL K;GET K;GET K;GET K;GET K");
+      // With one caller, nothing races.
+      assertCaught(
+          "lost-write",
+          "HGET .* -> .<nil>.",
+          List.of(ahead, startGateway(network, BEHIND)),
+          "DEL K;2nd HMSET K f V;HGET K f");
+    }
+  }
+
+  /** Runs a caller for each role, until Porcupine rejects a reply that matches {@code fault}. */
+  private static void assertCaught(String name, String fault, List<String> ports, String... roles)
+      throws IOException, InterruptedException {
+    Pattern unexplained = Pattern.compile("^unexplained: .*" + fault);
+    for (int i = 0; i < MAX_ATTEMPTS; i++) {
+      try (ChildProcess checker = check(name, ports, roles)) {
+        awaitReplies(checker, 10);
+        if (verdictOf(checker) == ILLEGAL
+            && checker.lines().stream().anyMatch(unexplained.asPredicate())) {
+          return;
         }
       }
     }
+    fail("no history has shown the fault " + name);
   }
 
   private TestDevnet start() {
@@ -93,27 +142,30 @@ class RedisHistoryIT {
     return network;
   }
 
-  /** Returns their ports. */
-  private List<String> startGateways(TestDevnet network) throws IOException, InterruptedException {
-    List<String> ports = new ArrayList<>();
-    for (String offset : List.of("+0.3s", "-0.3s")) {
-      ProcessBuilder builder = network.process(ServerName.GATEWAY, GATEWAY_MAIN);
-      builder.command().addAll(0, List.of("faketime", "-m", "-f", offset));
-      Map<String, String> variables = builder.environment();
-      variables.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
-      variables.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-      variables.put("GATEWAY_LINEARIZABLE_STRINGS", "true");
-      variables.put("GATEWAY_PORT", "0");
-      variables.remove("METRICS_SERVER_PORT");
-      gateways.add(ChildProcess.start(builder));
-      ports.add(gateways.getLast().awaitLine(SERVING).group(1));
-    }
-    return ports;
+  /** Returns its port. */
+  private String startGateway(TestDevnet network, String clockOffset, String... javaOptions)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = network.process(ServerName.GATEWAY, GATEWAY_MAIN);
+    builder.command().addAll(1, List.of(javaOptions));
+    builder.command().addAll(0, List.of("faketime", "-m", "-f", clockOffset));
+    Map<String, String> variables = builder.environment();
+    variables.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
+    variables.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
+    variables.put("GATEWAY_LINEARIZABLE_STRINGS", "true");
+    variables.put("GATEWAY_PORT", "0");
+    variables.remove("METRICS_SERVER_PORT");
+    gateways.add(ChildProcess.start(builder));
+    return gateways.getLast().awaitLine(SERVING).group(1);
   }
 
-  private static ChildProcess check(String commands, List<String> ports) throws IOException {
-    String page = RESULTS.resolve("redis.html").toString();
-    ProcessBuilder builder = new ProcessBuilder(CHECKER.toString(), "-commands", commands, page);
+  /** Without {@code roles}, the commands are random. */
+  private static ChildProcess check(String name, List<String> ports, String... roles)
+      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(CHECKER.toString());
+    for (String role : roles) {
+      builder.command().addAll(List.of("-role", role));
+    }
+    builder.command().add(RESULTS.resolve(name).toString());
     builder.command().addAll(ports);
     return ChildProcess.start(builder);
   }

@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -8,14 +9,26 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Holds the tables of commands in the page against the code. */
+/** Holds the tables of commands in the page, and in the history checker, against the code. */
 class CommandTableTest {
   private static final Pattern NAME = Pattern.compile("`([A-Z_]+)`");
   private static final String SERVED = "served";
+  private static final Path CHECKER_TEMPLATES =
+      Path.of("../../testing/end-to-end/src/test/go/redis-checker/commands.go");
+  private static final Pattern TEMPLATE = Pattern.compile("\"([A-Z_]+)[ \"]");
+
+  /** The commands that Porcupine need not check, besides those that use no single key. */
+  private static final Set<String> UNCHECKED =
+      Set.of(
+          "rename", // It has two keys, and is not atomic.
+          "exec", // It ends every MULTI of the checker.
+          "discard", // This and the next two only change the gateway's memory.
+          "unwatch", "script");
 
   @Test
   void thePageHasEachCommandAndTheReasonOfEachRefusal() throws IOException {
@@ -34,6 +47,28 @@ class CommandTableTest {
             putAll(inPage, cells.getFirst(), cells.get(1).strip().toLowerCase(Locale.ROOT)));
 
     assertEquals(inCode, inPage);
+  }
+
+  @Test
+  void theHistoryCheckerSendsEachCommandOnAKey() throws IOException {
+    List<String> sent =
+        Files.readAllLines(CHECKER_TEMPLATES).stream()
+            .takeWhile(line -> !line.startsWith("func "))
+            .flatMap(line -> TEMPLATE.matcher(line).results())
+            .map(name -> name.group(1).toLowerCase(Locale.ROOT))
+            .toList();
+
+    assertThat(Commands.SERVED.stream().filter(CommandTableTest::mayUseAKey).map(Command::name))
+        .filteredOn(name -> !sent.contains(name))
+        .containsExactlyInAnyOrderElementsOf(UNCHECKED);
+  }
+
+  private static boolean mayUseAKey(Command command) {
+    return switch (command) {
+      case Command.OfSession _ -> false;
+      case Command.OfRecords ofRecords -> ofRecords.keys() != Command.Keys.ANY;
+      case Command.OfScript _, Command.OfTransaction _ -> true;
+    };
   }
 
   private static void putAll(Map<String, String> verdicts, String cell, String verdict) {
