@@ -101,6 +101,7 @@
     <awaitility.version>4.4.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <chicory.version>1.7.5</chicory.version>
     <dagger.version>2.61</dagger.version>
     <!-- 2.51 and 2.52 need org.safere:safere, which does not resolve here. -->
     <error-prone.version>2.50.0</error-prone.version>
@@ -115,7 +116,6 @@
     <!-- 0.10.9 needs agent15 3.2, which does not resolve. -->
     <kwik.version>0.10.8</kwik.version>
     <lmdbjava.version>0.9.3</lmdbjava.version>
-    <luaj.version>3.0.1</luaj.version>
     <micrometer.version>1.18.1</micrometer.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>

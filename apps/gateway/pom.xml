@@ -45,9 +45,9 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.luaj</groupId>
-      <artifactId>luaj-jse</artifactId>
-      <version>${luaj.version}</version>
+      <groupId>com.dylibso.chicory</groupId>
+      <artifactId>runtime</artifactId>
+      <version>${chicory.version}</version>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
@@ -87,6 +87,22 @@
 
   <build>
     <plugins>
+      <plugin>
+        <groupId>com.dylibso.chicory</groupId>
+        <artifactId>chicory-compiler-maven-plugin</artifactId>
+        <version>${chicory.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <name>wcn.generated.CompiledLua</name>
+              <wasmFile>${project.basedir}/src/main/wasm/lua.wasm</wasmFile>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

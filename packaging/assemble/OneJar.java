@@ -131,11 +131,10 @@ static final Pattern LICENCE = Pattern.compile("(?i)licen[sc]e|notice|copying|co
 static final Pattern REPLACEABLE =
     Pattern.compile("(kwik|agent15|logback-classic|logback-core)-[0-9].*[.]jar");
 
-/** Signatures, what other versions of Java need, and LuaJ's tools, which need other libraries. */
+/** Signatures, and what other versions of Java need. */
 static final Pattern UNUSED =
     Pattern.compile(
-        "^META-INF/(MANIFEST.MF|INDEX.LIST|versions/.*|[^/]*[.](SF|RSA|DSA|EC))$|module-info.class$"
-            + "|^lua[^/]*[.]class$|^org/luaj/vm2/(luajc|script|server)/|javax.script.ScriptEngineFactory$");
+        "^META-INF/(MANIFEST.MF|INDEX.LIST|versions/.*|[^/]*[.](SF|RSA|DSA|EC))$|module-info.class$");
 
 /**
  * Libraries that Java looks for in the directory first; for this system and processor, and for

@@ -186,7 +186,8 @@ class HouseTest {
               "io.netty..",
               "org.slf4j..",
               "com.fasterxml.jackson..",
-              "org.luaj..",
+              "com.dylibso.chicory..",
+              "wcn.generated",
               "picocli..")
           .check(HOUSE);
     }
@@ -195,15 +196,14 @@ class HouseTest {
   /** Scripts reach the store only through the host that they are given. */
   @Test
   void luaStaysInItsSandbox() {
-    HouseRules.isUsedOnlyBy("org.luaj..", "network.wcn.gateway.lua..").check(HOUSE);
+    HouseRules.isUsedOnlyBy("com.dylibso.chicory..", "network.wcn.gateway.lua..").check(HOUSE);
     HouseRules.knowsOnly(
             "network.wcn.gateway.lua..",
             "network.wcn.gateway.lua..",
             "network.wcn.gateway.resp",
             "network.wcn.domain",
-            "network.wcn.port.time",
-            "org.luaj..",
-            "com.fasterxml.jackson..")
+            "com.dylibso.chicory..",
+            "wcn.generated")
         .check(HOUSE);
   }
 

@@ -73,7 +73,7 @@ public final class GatewayServer {
         "gateway",
         new GatewayProtocol(
             accounts(),
-            new Scripts(settings.scripts(), Math.max(1, settings.users().size())),
+            new Scripts(settings.scripts(), Math.max(1, settings.users().size()), app.metrics()),
             settings.limits(),
             settings.hasLegacyErrorCodes(),
             task -> threads.newThread(task).start(),

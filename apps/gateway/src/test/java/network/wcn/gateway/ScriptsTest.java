@@ -108,7 +108,7 @@ class ScriptsTest {
         "redis.pcall('keys', '*')", "redis.pcall('zadd', 'k', 1, 'a')",
             "redis.pcall('publish', 'k', 'a')",
         "redis.call('select', 1) redis.pcall('get', 'k')", "redis.pcall('json.get', 'k')",
-            "pcall(function() return cmsgpack end)",
+            "pcall(redis.set_repl, redis.REPL_NONE)",
         "pcall(string.rep, 'a', 2^30)"
       })
   void aScriptThatNeedsMoreChangesNothingEvenIfNonAtomicCommandsAreAllowed(String more) {
@@ -186,5 +186,31 @@ class ScriptsTest {
       assertThat(user.pipeline(List.of("EVAL return 0", "SCRIPT LOAD return")))
           .allMatch(reply -> reply.matches("-NOPERM .*GATEWAY_SCRIPTS=true"));
     }
+  }
+
+  @Test
+  void aStringOfDigitsThatReplacesANumberStaysAString() {
+    String update = "local t = cjson.decode('{\"id\":0}') t.id = ARGV[1] return cjson.encode(t)";
+
+    assertThat(send(eval(update, "0 1234567890123456789"), eval(update, "0 00420")))
+        .containsExactly("${\"id\":\"1234567890123456789\"}", "${\"id\":\"00420\"}");
+  }
+
+  @Test
+  void jsonWithNanRawTabsAndLeadingZerosIsDecodedAsInRedis() {
+    String decode =
+        "local t = cjson.decode('[NaN, \"a\\tb\", 007]') return {t[1] ~= t[1], #t[2], t[3]}";
+
+    assertEquals("*[:1 :3 :7]", client.call(eval(decode, "0")));
+  }
+
+  @Test
+  void aScriptCanAskWhetherItMayRunACommand() {
+    assertEquals(
+        "*[:1 nil]",
+        client.call(
+            eval(
+                "return {redis.acl_check_cmd('GET', 'k'), redis.acl_check_cmd('lpush', 'k', 1)}",
+                "0")));
   }
 }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ValkeyComparisonIT {
   private static final int SEEDS = 20;
   private static final int COMMANDS = 2000;
+  private static final int PROGRAMS = 5000;
   private static final int RECORDED_COMMANDS = 400;
 
   private final long firstSeed = Seeds.first(1);
@@ -124,6 +125,39 @@ class ValkeyComparisonIT {
       }
       assertEquals(Files.readAllLines(RecordedScriptsTest.FILE), answers);
     }
+  }
+
+  @Test
+  void theRecordedRandomProgramsDoToo() throws IOException {
+    try (RespClient client = new RespClient(port)) {
+      List<String> answers = RecordedScriptsTest.answersToRandomSample(client);
+      if (Boolean.getBoolean("wcn.record")) {
+        Files.write(RecordedScriptsTest.RANDOM_FILE, answers);
+      }
+      assertEquals(Files.readAllLines(RecordedScriptsTest.RANDOM_FILE), answers);
+    }
+  }
+
+  @Test
+  void randomProgramsGetTheRepliesOfValkey() throws IOException {
+    RandomScripts scripts = new RandomScripts(firstSeed);
+    List<String> differences = new ArrayList<>();
+    try (TestGateway gateway = TestGateway.likeRedis();
+        RespClient client = gateway.connect();
+        RespClient valkey = new RespClient(port)) {
+      for (int i = 0; i < PROGRAMS && differences.size() < 40; i++) {
+        List<String> expressions = scripts.draw();
+        List<String> ours = RecordedScriptsTest.answersTo(expressions, client);
+        List<String> theirs = RecordedScriptsTest.answersTo(expressions, valkey);
+        IntStream.range(0, expressions.size())
+            .filter(at -> !ours.get(at).equals(theirs.get(at)))
+            .mapToObj(at ->
+                "\n%s\nValkey: %s\nours:   %s"
+                    .formatted(expressions.get(at), theirs.get(at), ours.get(at)))
+            .forEach(differences::add);
+      }
+    }
+    assertEquals(List.of(), differences, "-Dwcn.seed=" + firstSeed);
   }
 
   @Test

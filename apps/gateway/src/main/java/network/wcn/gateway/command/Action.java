@@ -10,6 +10,7 @@ import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.gateway.resp.Reply;
+import network.wcn.gateway.scheduler.ScriptJob;
 import network.wcn.wire.encryption.UnreadableValueException;
 
 /** What a connection has to do for a request. */
@@ -26,6 +27,7 @@ public sealed interface Action {
    * @param keys each once; none if it may touch all
    * @param fields the only ones of its key that it touches; none if it may touch all
    * @param singleCall prepares the same command in a form that does not block, if it has one
+   * @param scripts schedules the scripts among its steps, if there are any
    */
   record Work(
       String command,
@@ -34,7 +36,8 @@ public sealed interface Action {
       boolean writes,
       Store store,
       Function<Store, Reply> steps,
-      Supplier<Optional<SingleCall>> singleCall)
+      Supplier<Optional<SingleCall>> singleCall,
+      Optional<ScriptJob> scripts)
       implements Action {
     Work(
         String command,
@@ -43,7 +46,7 @@ public sealed interface Action {
         boolean writes,
         Store store,
         Function<Store, Reply> steps) {
-      this(command, keys, fields, writes, store, steps, Optional::empty);
+      this(command, keys, fields, writes, store, steps, Optional::empty, Optional.empty());
     }
 
     static Work of(Command.OfRecords command, Arguments arguments, Store store) {
@@ -54,7 +57,12 @@ public sealed interface Action {
           command.writes(),
           store,
           given -> command.handler().run(given, arguments),
-          () -> SingleCall.of(command.name(), store, arguments));
+          () -> SingleCall.of(command.name(), store, arguments),
+          Optional.empty());
+    }
+
+    Work withScripts(ScriptJob job) {
+      return new Work(command, keys, fields, writes, store, steps, singleCall, Optional.of(job));
     }
 
     /** Returns this command with only the steps that remain. */
@@ -94,7 +102,14 @@ public sealed interface Action {
       return reply instanceof Reply.Failure(String text) && text.startsWith("TRYAGAIN ");
     }
 
-    Reply runOn(Store given) {
+    /**
+     * Runs one command of a transaction that is not atomic, and so cannot be repeated as a whole.
+     */
+    Reply runAlone(Store given) {
+      return scripts.isPresent() ? scripts.get().repeat(() -> runOn(given)) : runOn(given);
+    }
+
+    private Reply runOn(Store given) {
       try {
         if (writes) {
           keys.forEach(given::prepareWrite);

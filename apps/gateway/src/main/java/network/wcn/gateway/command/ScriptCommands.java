@@ -6,11 +6,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.lua.InvalidScriptException;
-import network.wcn.gateway.lua.Meter;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.lua.ScriptAbortedException;
-import network.wcn.gateway.lua.ScriptPool;
 import network.wcn.gateway.resp.Reply;
+import network.wcn.gateway.scheduler.ScriptJob;
+import network.wcn.gateway.scheduler.ScriptScheduler;
 
 /**
  * {@code EVAL}, its variants, and {@code SCRIPT}. The cache changes as soon as a request is
@@ -18,7 +18,8 @@ import network.wcn.gateway.resp.Reply;
  * running happen on a worker.
  */
 final class ScriptCommands {
-  private final ScriptPool pool;
+  private final ScriptScheduler scheduler;
+  private final ScriptJob job;
   private final ScriptCache cache;
   private final Bytes user;
   private final Store store;
@@ -29,7 +30,8 @@ final class ScriptCommands {
       throw Unsupported.SCRIPTS_OFF.refusal(arguments.name());
     }
     this.user = session.user();
-    this.pool = session.scripts().pool();
+    this.scheduler = session.scripts().scheduler();
+    this.job = session.scriptJob();
     this.cache = session.scripts().cacheOf(user);
     this.store = session.store();
     this.arguments = arguments;
@@ -49,11 +51,7 @@ final class ScriptCommands {
     Script script = name.startsWith("evalsha") ? cached(1) : add(1, /* isLoaded= */ false);
     boolean isReadOnly = name.endsWith("_ro");
     Function<Script.Host, Reply> run =
-        host -> {
-          try (Meter meter = pool.open(user)) {
-            return script.run(keys, values, host, meter);
-          }
-        };
+        host -> job.run(script, meter -> script.run(keys, values, host, meter));
     return work(
         script,
         keys,
@@ -65,7 +63,7 @@ final class ScriptCommands {
     if (arguments.option(1).equals("load")) {
       requireCount(3, 3);
       Script script = add(2, /* isLoaded= */ true);
-      return work(script, List.of(), /* writes= */ false, _ -> validate(script));
+      return work(script, List.of(), /* writes= */ false, _ -> job.run(script, script::validate));
     }
     return new Action.Answer(
         arguments.name(),
@@ -74,19 +72,12 @@ final class ScriptCommands {
           case "show" -> show();
           case "flush" -> flush();
           case "kill" ->
-              pool.kill(user)
+              scheduler.kill(user)
                   ? Reply.OK
                   : new Reply.Failure("NOTBUSY No scripts in execution right now.");
           default ->
               SessionCommands.otherSubcommand(arguments, "LOAD", "EXISTS", "SHOW", "FLUSH", "KILL");
         });
-  }
-
-  private Reply validate(Script script) {
-    try (Meter meter = pool.open(user)) {
-      script.validate(meter);
-      return Reply.of(script.sha());
-    }
   }
 
   private Reply exists() {
@@ -135,23 +126,30 @@ final class ScriptCommands {
   private Action work(
       Script script, List<Bytes> keys, boolean writes, Function<Store, Reply> steps) {
     return new Action.Work(
-        arguments.name(),
-        keys.stream().distinct().toList(),
-        Set.of(),
-        writes,
-        store,
-        given -> {
-          try {
-            return steps.apply(given);
-          } catch (InvalidScriptException e) {
-            cache.remove(script);
-            return new Reply.Failure(String.valueOf(e.getMessage()));
-          } catch (ScriptAbortedException e) {
-            throw e.isLimit()
-                ? Unsupported.SCRIPT_LIMIT.refusalSaying(
-                    e.getMessage() + ", so nothing was changed")
-                : Unsupported.SCRIPT_FEATURE.refusalOf(String.valueOf(e.getMessage()));
-          }
-        });
+            arguments.name(),
+            keys.stream().distinct().toList(),
+            Set.of(),
+            writes,
+            store,
+            given -> {
+              try {
+                return steps.apply(given);
+              } catch (InvalidScriptException e) {
+                cache.remove(script);
+                return new Reply.Failure(String.valueOf(e.getMessage()));
+              } catch (ScriptAbortedException e) {
+                throw errorOf(e);
+              }
+            })
+        .withScripts(job);
+  }
+
+  private static ErrorReplyException errorOf(ScriptAbortedException e) {
+    String message = String.valueOf(e.getMessage());
+    return switch (e.kind()) {
+      case LIMIT -> Unsupported.SCRIPT_LIMIT.refusalSaying(message + ", so nothing was changed");
+      case UNSUPPORTED -> Unsupported.SCRIPT_FEATURE.refusalOf(message);
+      case BUSY -> Unsupported.SCRIPT_QUEUE.refusalSaying(message + ", so nothing was changed");
+    };
   }
 }

@@ -35,6 +35,11 @@ final class ScriptHost implements Script.Host {
     return ErrorReplyException.replyUnlessRefused(() -> run(new Arguments(words)));
   }
 
+  @Override
+  public boolean allows(String command) {
+    return Commands.find(command).isPresent();
+  }
+
   private Reply run(Arguments arguments) {
     Command command = Commands.find(arguments.name()).orElseThrow(() -> unknown(arguments));
     if (!command.takes(arguments.count())) {

@@ -5,13 +5,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.domain.Bytes;
-import network.wcn.gateway.lua.ScriptPool;
+import network.wcn.gateway.scheduler.ScriptScheduler;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 
 /** What the scripts of one gateway share. Safe for use by many threads. */
 public final class Scripts {
   private final boolean isEnabled;
-  private final ScriptPool pool;
+  private final ScriptScheduler scheduler;
   private final long cacheBytesPerUser;
   private final Map<Bytes, ScriptCache> caches = new ConcurrentHashMap<>();
 
@@ -27,10 +28,16 @@ public final class Scripts {
             /* isEnabled= */ true, Duration.ofSeconds(2), MemoryBudget.ofProcess().scriptBytes());
   }
 
-  public Scripts(Options options, int userCount) {
+  public Scripts(Options options, int userCount, Metrics metrics) {
     long cacheBytes = options.memoryBytes / 4;
     this.isEnabled = options.isEnabled;
-    this.pool = new ScriptPool(Ticker.system(), options.timeout, options.memoryBytes - cacheBytes);
+    this.scheduler =
+        new ScriptScheduler(
+            Ticker.system(),
+            options.timeout,
+            options.memoryBytes - cacheBytes,
+            Runtime.getRuntime().availableProcessors(),
+            metrics);
     this.cacheBytesPerUser = cacheBytes / userCount;
   }
 
@@ -38,8 +45,8 @@ public final class Scripts {
     return isEnabled;
   }
 
-  ScriptPool pool() {
-    return pool;
+  ScriptScheduler scheduler() {
+    return scheduler;
   }
 
   ScriptCache cacheOf(Bytes user) {

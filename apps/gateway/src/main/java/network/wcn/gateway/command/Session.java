@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Version;
+import network.wcn.gateway.scheduler.Caller;
+import network.wcn.gateway.scheduler.ScriptJob;
 
 /**
  * The state of one connection, which decides what each request means. It does no I/O. Not safe for
@@ -40,6 +42,9 @@ public final class Session {
   /** Undoes the last {@code EXEC}'s changes to this session, if its commands did not run. */
   private Optional<Runnable> afterExec = Optional.empty();
 
+  /** Shared by all scripts of the last request, of which an {@code EXEC} can have several. */
+  private Optional<ScriptJob> scriptJob = Optional.empty();
+
   public Session(long id, Accounts accounts, Scripts scripts, Statistics statistics) {
     this.scripts = scripts;
     this.statistics = statistics;
@@ -52,6 +57,7 @@ public final class Session {
   public Action accept(List<Bytes> words) {
     afterExec.ifPresent(Runnable::run);
     afterExec = Optional.empty();
+    scriptJob = Optional.empty();
     statistics.commands().increment();
     Arguments arguments = new Arguments(words);
     String name = arguments.name();
@@ -170,6 +176,13 @@ public final class Session {
 
   Scripts scripts() {
     return scripts;
+  }
+
+  ScriptJob scriptJob() {
+    if (scriptJob.isEmpty()) {
+      scriptJob = Optional.of(scripts.scheduler().newJob(new Caller(user, id)));
+    }
+    return scriptJob.get();
   }
 
   boolean needsPassword() {

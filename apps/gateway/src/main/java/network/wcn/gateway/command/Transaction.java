@@ -208,17 +208,23 @@ final class Transaction {
     AtomicBoolean hasRun = new AtomicBoolean();
     Run run = new Run(conditions, session.actionsOf(commands, hasRun::get), wantedBy(commands));
     Store first = run.work().map(Action.Work::store).findFirst().orElseGet(session::store);
-    return new Action.Work(
-        arguments.name(),
-        run.keys(),
-        Set.of(),
-        /* writes= */ true,
-        first,
-        store -> {
-          Reply reply = run.on(store);
-          hasRun.set(reply instanceof Reply.Array);
-          return reply;
-        });
+    Action.Work whole =
+        new Action.Work(
+            arguments.name(),
+            run.keys(),
+            Set.of(),
+            /* writes= */ true,
+            first,
+            store -> {
+              Reply reply = run.on(store);
+              hasRun.set(reply instanceof Reply.Array);
+              return reply;
+            });
+    return run.work()
+        .flatMap(each -> each.scripts().stream())
+        .findAny()
+        .map(whole::withScripts)
+        .orElse(whole);
   }
 
   private static Wanted wantedBy(List<Queued> commands) {
@@ -268,7 +274,7 @@ final class Transaction {
         }
       }
       return watched.stream().allMatch(Run::isUnchanged)
-          ? replies(work -> work.runOn(store.in(work.store().database())))
+          ? replies(work -> work.runAlone(store.in(work.store().database())))
           : Reply.Nil.OF_ARRAY;
     }
 

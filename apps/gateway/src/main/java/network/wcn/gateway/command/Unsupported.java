@@ -66,6 +66,7 @@ public enum Unsupported {
   KEY_SIZE("too much of a key is used in one atomic step", "use fewer or smaller fields at once"),
   SCRIPT_FEATURE("the gateway's Lua lacks this feature", "see docs/use/redis-scripts.md#lua"),
   SCRIPT_LIMIT("a script reached a limit", "see docs/use/redis-scripts.md#limits"),
+  SCRIPT_QUEUE("too many long scripts are waiting", "send the script again later"),
   SCRIPTS_OFF("scripts are turned off", "set GATEWAY_SCRIPTS=true");
 
   /**
@@ -141,6 +142,6 @@ public enum Unsupported {
   }
 
   String errorText(String statement) {
-    return "NOPERM " + statement + "; " + remedy;
+    return (this == SCRIPT_QUEUE ? "TRYAGAIN " : "NOPERM ") + statement + "; " + remedy;
   }
 }

@@ -74,9 +74,16 @@ final class BufferBudget {
     }
 
     void endTurn() {
-      if (hasTurn()) {
-        turn.set(null);
-      }
+      boolean _ = turn.compareAndSet(this, null);
+    }
+
+    /**
+     * Gives up the turn, because a script is about to take long. Returns whether it may also wait:
+     * waiting scripts must leave half of the budget to other commands.
+     */
+    boolean beforeLongWait() {
+      endTurn();
+      return totalBytes.get() <= maxBytes / 2 || !holdsMuch();
     }
 
     boolean isClosed() {

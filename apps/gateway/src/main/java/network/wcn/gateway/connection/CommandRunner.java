@@ -22,6 +22,10 @@ final class CommandRunner {
 
   private final int maxPermits;
   private final Semaphore permits;
+
+  /** A script can run for seconds, so it takes no permit that a plain command needs. */
+  private final Semaphore scriptPermits;
+
   private final LargeKeys largeKeys = new LargeKeys();
 
   /** A command of more than {@code maxRunningBytes} runs when no other large one does. */
@@ -30,6 +34,7 @@ final class CommandRunner {
 
     this.maxPermits = Math.toIntExact(maxRunningBytes / BYTES_PER_PERMIT);
     this.permits = new Semaphore(maxPermits, true);
+    this.scriptPermits = new Semaphore(maxPermits, true);
   }
 
   /**
@@ -39,7 +44,18 @@ final class CommandRunner {
    *     read, and doing one stage for many requests at a time needs less CPU
    * @param run runs the steps that it is given, on a worker if they may block
    */
-  void start(Action.Work work, long requestBytes, Executor loop, Consumer<Action.Work> run) {
+  void start(
+      Action.Work work,
+      long requestBytes,
+      BufferBudget.Share memory,
+      Executor loop,
+      Consumer<Action.Work> run) {
+    if (work.scripts().isPresent()) {
+      int needed = permitsFor(work.keys(), requestBytes);
+      Runnable attempt = () -> runWith(scriptPermits, needed, () -> run.accept(work));
+      workers.execute(() -> work.scripts().get().execute(memory::beforeLongWait, attempt));
+      return;
+    }
     Optional<SingleCall> single =
         permitsFor(work.keys(), requestBytes) == 0 ? work.singleCall().get() : Optional.empty();
     if (single.isPresent()) {
@@ -52,7 +68,7 @@ final class CommandRunner {
   /** Runs a command on a worker. */
   void execute(List<Bytes> keys, long requestBytes, Runnable command) {
     int needed = permitsFor(keys, requestBytes);
-    workers.execute(needed == 0 ? command : () -> runWith(needed, command));
+    workers.execute(() -> runWith(permits, needed, command));
   }
 
   private int permitsFor(List<Bytes> keys, long requestBytes) {
@@ -65,7 +81,12 @@ final class CommandRunner {
     largeKeys.record(keys, sizeBytes);
   }
 
-  private void runWith(int needed, Runnable command) {
+  private static void runWith(Semaphore permits, int needed, Runnable command) {
+    if (needed == 0) {
+      // A fair semaphore would make even this wait.
+      command.run();
+      return;
+    }
     permits.acquireUninterruptibly(needed);
     try {
       command.run();

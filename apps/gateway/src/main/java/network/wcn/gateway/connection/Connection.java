@@ -255,7 +255,11 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
         workers.start(
-            work, requestBytes, loop, remaining -> run(work, remaining, /* hasTurn= */ false));
+            work,
+            requestBytes,
+            memory,
+            loop,
+            remaining -> run(work, remaining, /* hasTurn= */ false));
       }
     }
 
@@ -266,7 +270,11 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
         deferredCount--;
 
         workers.start(
-            work, requestBytes, loop, remaining -> run(work, remaining, /* hasTurn= */ true));
+            work,
+            requestBytes,
+            memory,
+            loop,
+            remaining -> run(work, remaining, /* hasTurn= */ true));
       }
     }
 

@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.gateway.command.Action;
 import network.wcn.gateway.resp.Reply;
+import network.wcn.gateway.scheduler.LaneExceededException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,6 +43,8 @@ final class MeteredRun {
           ? failure(
               "ERR GATEWAY_MAX_BUFFER_BYTES has no room for the reply; the write may still take effect")
           : Optional.empty();
+    } catch (LaneExceededException e) {
+      throw e;
     } catch (RuntimeException e) {
       log.atError().addKeyValue("command", work.command()).setCause(e).log("A command failed");
       return failure("ERR the gateway has failed; its log says why");

@@ -1,80 +1,87 @@
 package network.wcn.gateway.lua;
 
+import static java.util.Map.entry;
+
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.Version;
-import org.luaj.vm2.LuaNumber;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaValue;
-import org.luaj.vm2.Varargs;
 
-/** The table {@code redis}, which Valkey also calls {@code server}. */
+/** The functions of the table {@code redis}, which Valkey also calls {@code server}. */
 final class RedisLibrary {
+  static final Map<String, JavaFunction> FUNCTIONS =
+      Map.ofEntries(
+          entry("redis.call", RedisLibrary::call),
+          entry("redis.pcall", (lua, run) -> push(lua, run, send(lua, run))),
+          entry("redis.status_reply", (lua, _) -> replyTable(lua, "ok", UnaryOperator.identity())),
+          entry("redis.error_reply", (lua, _) -> replyTable(lua, "err", RedisLibrary::withCode)),
+          entry("redis.sha1hex", (lua, _) -> sha1hex(lua)),
+          entry("redis.setresp", RedisLibrary::setresp),
+          entry("redis.acl_check_cmd", RedisLibrary::aclCheck),
+          entry("redis.replicate_commands", (lua, _) -> push(lua, true)),
+          entry("redis.set_repl", (lua, _) -> setRepl(lua)),
+          // The log belongs to the operator, and must not contain users' data.
+          entry("redis.log", (_, _) -> 0),
+          entry("redis.debug", (_, _) -> 0),
+          entry("redis.breakpoint", (lua, _) -> push(lua, false)));
+
   private static final int REPLICATE_ALL = 3;
 
   private RedisLibrary() {}
 
-  static Library create() {
-    return new Library()
-        .function("call", RedisLibrary::callOrRaise)
-        .function("pcall", call -> ReplyConversion.toLua(send(call)))
-        .function("status_reply", call -> replyTable(call, "ok", UnaryOperator.identity()))
-        .function("error_reply", call -> replyTable(call, "err", RedisLibrary::withCode))
-        .function("sha1hex", RedisLibrary::sha1hex)
-        .procedure("setresp", RedisLibrary::setresp)
-        .function("replicate_commands", _ -> LuaValue.TRUE)
-        .procedure("set_repl", RedisLibrary::setRepl)
-        // The log belongs to the operator, and must not contain users' data.
-        .procedure("log", _ -> {})
-        .procedure("debug", _ -> {})
-        .function("breakpoint", _ -> LuaValue.FALSE)
-        .unsupported("acl_check_cmd")
-        .constant("LOG_DEBUG", LuaValue.valueOf(0))
-        .constant("LOG_VERBOSE", LuaValue.valueOf(1))
-        .constant("LOG_NOTICE", LuaValue.valueOf(2))
-        .constant("LOG_WARNING", LuaValue.valueOf(3))
-        .constant("REPL_NONE", LuaValue.valueOf(0))
-        .constant("REPL_AOF", LuaValue.valueOf(1))
-        .constant("REPL_SLAVE", LuaValue.valueOf(2))
-        .constant("REPL_REPLICA", LuaValue.valueOf(2))
-        .constant("REPL_ALL", LuaValue.valueOf(REPLICATE_ALL))
-        .constant("REDIS_VERSION", LuaValue.valueOf("8.0.0"))
-        .constant("REDIS_VERSION_NUM", LuaValue.valueOf(0x08_00_00));
-  }
-
-  private static Varargs callOrRaise(Call call) {
-    Reply reply = send(call);
+  private static int call(LuaStack lua, ScriptRun run) {
+    Reply reply = send(lua, run);
+    int count = push(lua, run, reply);
     if (reply instanceof Reply.Failure) {
-      throw new LuaException(ReplyConversion.toLua(reply));
+      throw lua.raiseTop();
     }
-    return ReplyConversion.toLua(reply);
+    return count;
   }
 
-  private static Reply send(Call call) {
-    int count = call.count();
+  private static Reply send(LuaStack lua, ScriptRun run) {
+    int count = lua.top();
     if (count == 0) {
       return new Reply.Failure("ERR Please specify at least one argument for this call");
     }
-    List<Bytes> words = new ArrayList<>();
+    lua.charge((long) count * LuaStack.OBJECT_BYTES);
+    List<Bytes> words = new ArrayList<>(count);
     for (int i = 1; i <= count; i++) {
-      switch (call.at(i)) {
-        case LuaString string -> words.add(LuaStrings.toBytes(string));
-        case LuaNumber number -> words.add(Bytes.utf8(Numbers.toExactText(number.todouble())));
+      switch (lua.type(i)) {
+        case STRING -> {
+          words.add(lua.checkString(i));
+          run.addWritten(words.getLast().size());
+        }
+        case NUMBER -> words.add(Bytes.utf8(Numbers.toExactText(lua.toNumber(i))));
         default -> {
           return new Reply.Failure("ERR Command arguments must be strings or integers");
         }
       }
     }
-    return ScriptRun.current().host().call(words);
+    return run.host().call(words);
   }
 
-  private static Varargs replyTable(Call call, String field, UnaryOperator<String> normalize) {
-    return call.count() == 1 && call.at(1) instanceof LuaString
-        ? ReplyConversion.tagged(field, LuaStrings.of(normalize.apply(call.text(1))))
-        : error("wrong number or type of arguments");
+  private static int push(LuaStack lua, ScriptRun run, Reply reply) {
+    new ReplyConversion(lua, run.version()).push(reply);
+    return 1;
+  }
+
+  private static int push(LuaStack lua, boolean value) {
+    lua.push(value);
+    return 1;
+  }
+
+  private static int replyTable(LuaStack lua, String field, UnaryOperator<String> normalize) {
+    if (lua.top() == 1 && lua.type(1) == LuaStack.ValueType.STRING) {
+      String text = normalize.apply(lua.checkText(1));
+      ReplyConversion.pushTagged(lua, field, () -> lua.push(text));
+    } else {
+      pushError(lua, "wrong number or type of arguments");
+    }
+    return 1;
   }
 
   /** A message of one word has no error code yet. */
@@ -83,29 +90,41 @@ final class RedisLibrary {
     return text.contains(" ") ? text : "ERR " + text;
   }
 
-  private static Varargs sha1hex(Call call) {
-    if (call.count() != 1) {
-      throw new LuaException(error("wrong number of arguments"));
+  private static int sha1hex(LuaStack lua) {
+    if (lua.top() != 1) {
+      throw raise(lua, "wrong number of arguments");
     }
-    return LuaStrings.of(
-        Script.sha1Hex(call.at(1).isstring() ? LuaStrings.toBytes(call.string(1)) : Bytes.empty()));
+    lua.push(Script.sha1Hex(lua.isStringOrNumber(1) ? lua.checkString(1) : Bytes.empty()));
+    return 1;
   }
 
-  private static void setresp(Call call) {
-    int number = call.integer(1);
+  private static int setresp(LuaStack lua, ScriptRun run) {
+    long number = lua.checkInteger(1);
     if (number != 2 && number != 3) {
-      throw new LuaException(error("RESP version must be 2 or 3."));
+      throw raise(lua, "RESP version must be 2 or 3.");
     }
-    ScriptRun.current().setVersion(number == 2 ? Version.RESP2 : Version.RESP3);
+    run.setVersion(number == 2 ? Version.RESP2 : Version.RESP3);
+    return 0;
   }
 
-  private static void setRepl(Call call) {
-    if (call.integer(1) != REPLICATE_ALL) {
-      throw ScriptAbortedException.unsupported("turning off replication with set_repl()");
-    }
+  private static int aclCheck(LuaStack lua, ScriptRun run) {
+    return push(lua, run.host().allows(lua.checkText(1).toLowerCase(Locale.ROOT)));
   }
 
-  private static LuaValue error(String message) {
-    return ReplyConversion.toLua(new Reply.Failure("ERR " + message));
+  private static int setRepl(LuaStack lua) {
+    if (lua.checkInteger(1) != REPLICATE_ALL) {
+      throw new ScriptAbortedException(
+          ScriptAbortedException.Kind.UNSUPPORTED, "turning off replication with set_repl()");
+    }
+    return 0;
+  }
+
+  private static void pushError(LuaStack lua, String message) {
+    ReplyConversion.pushTagged(lua, "err", () -> lua.push("ERR " + message));
+  }
+
+  private static IllegalStateException raise(LuaStack lua, String message) {
+    pushError(lua, message);
+    return lua.raiseTop();
   }
 }

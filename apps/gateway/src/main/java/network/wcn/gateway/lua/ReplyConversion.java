@@ -3,125 +3,180 @@ package network.wcn.gateway.lua;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
+import network.wcn.gateway.lua.LuaStack.ValueType;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.Version;
-import org.luaj.vm2.LuaBoolean;
-import org.luaj.vm2.LuaNumber;
-import org.luaj.vm2.LuaString;
-import org.luaj.vm2.LuaTable;
-import org.luaj.vm2.LuaValue;
 
 /** Converts between replies and Lua values, by the rules of Redis. Metatables are ignored. */
 final class ReplyConversion {
-  private ReplyConversion() {}
+  private static final int MAX_DEPTH = 200;
 
-  private static boolean isResp3() {
-    return ScriptRun.current().version() == Version.RESP3;
+  /** The most values that one level of a reply puts on the stack. */
+  private static final int SLOTS_PER_LEVEL = 6;
+
+  private final LuaStack lua;
+  private final boolean isResp3;
+
+  ReplyConversion(LuaStack lua, Version version) {
+    this.lua = lua;
+    this.isResp3 = version == Version.RESP3;
   }
 
-  static LuaValue toLua(Reply reply) {
-    return switch (reply) {
-      case Reply.Int(long value) -> LuaValue.valueOf((double) value);
-      case Reply.Bulk(Bytes value) -> LuaStrings.of(value);
-      case Reply.Nil _ -> isResp3() ? LuaValue.NIL : LuaValue.FALSE;
-      case Reply.Status(String text) -> tagged("ok", LuaStrings.of(Bytes.utf8(text)));
-      case Reply.Failure(String text) -> tagged("err", LuaStrings.of(Bytes.utf8(text)));
-      case Reply.Array(var elements) -> {
-        Meter.current().allocateObjects(elements.size() + 1L);
-        yield LuaValue.listOf(
-            elements.stream().map(ReplyConversion::toLua).toArray(LuaValue[]::new));
-      }
-      case Reply.Pairs(var elements) ->
-          isResp3()
-              ? tagged("map", tableOf(elements, 2, index -> toLua(elements.get(index + 1))))
-              : toLua(new Reply.Array(elements));
-      case Reply.Members(var elements) ->
-          isResp3()
-              ? tagged("set", tableOf(elements, 1, _ -> LuaValue.TRUE))
-              : toLua(new Reply.Array(elements));
+  /** Pushes a table with one field, such as <code>{ok = "OK"}</code>. */
+  static void pushTagged(LuaStack lua, String field, Runnable pushValue) {
+    lua.pushTable();
+    lua.push(field);
+    pushValue.run();
+    lua.setEntry(-3);
+  }
+
+  /** Pushes the reply of a command. Those are shallow enough for the stack of any function. */
+  void push(Reply reply) {
+    switch (reply) {
+      case Reply.Int(long value) -> lua.push((double) value);
+      case Reply.Bulk(Bytes value) -> lua.push(value);
+      case Reply.Nil _ when isResp3 -> lua.pushNil();
+      case Reply.Nil _ -> lua.push(false);
+      case Reply.Status(String text) -> pushTagged(lua, "ok", () -> lua.push(Bytes.utf8(text)));
+      case Reply.Failure(String text) -> pushTagged(lua, "err", () -> lua.push(Bytes.utf8(text)));
+      case Reply.Pairs(var elements) when isResp3 ->
+          pushTagged(lua, "map", () -> pushMap(elements));
+      case Reply.Members(var elements) when isResp3 ->
+          pushTagged(lua, "set", () -> pushSet(elements));
+      case Reply.Pairs(var elements) -> pushArray(elements);
+      case Reply.Members(var elements) -> pushArray(elements);
+      case Reply.Array(var elements) -> pushArray(elements);
       case Reply.Verbatim _, Reply.OfScript _ ->
           throw new IllegalArgumentException("no command of a script returns " + reply.getClass());
+    }
+  }
+
+  private void pushArray(List<Reply> elements) {
+    lua.pushTable();
+    for (int i = 0; i < elements.size(); i++) {
+      push(elements.get(i));
+      lua.setElement(-2, i + 1);
+    }
+  }
+
+  private void pushMap(List<Reply> namesAndValues) {
+    lua.pushTable();
+    for (int i = 0; i < namesAndValues.size(); i += 2) {
+      push(namesAndValues.get(i));
+      push(namesAndValues.get(i + 1));
+      lua.setEntry(-3);
+    }
+  }
+
+  private void pushSet(List<Reply> members) {
+    lua.pushTable();
+    for (Reply member : members) {
+      push(member);
+      lua.push(true);
+      lua.setEntry(-3);
+    }
+  }
+
+  /** Returns the text of the error on top of the stack. */
+  String errorText() {
+    return switch (lua.type(-1)) {
+      case TABLE -> stringField("err").map(Bytes::toUtf8).orElse("ERR unknown error");
+      case STRING -> "ERR " + lua.checkString(-1).toUtf8();
+      default -> "ERR unknown error";
     };
   }
 
-  /** Returns a table whose keys are every {@code step}th element. */
-  private static LuaTable tableOf(List<Reply> elements, int step, IntFunction<LuaValue> valueAt) {
-    Meter.current().allocateObjects(elements.size() + 1L);
-    LuaTable table = new LuaTable();
-    for (int index = 0; index < elements.size(); index += step) {
-      table.rawset(toLua(elements.get(index)), valueAt.apply(index));
-    }
-    return table;
+  /** Returns the value on top of the stack as a reply. */
+  Reply toReply() {
+    return toReply(0);
   }
 
-  /** Returns a table with one field, such as <code>{ok = "OK"}</code>. */
-  static LuaTable tagged(String field, LuaValue value) {
-    Meter.current().allocateObjects(2);
-    return LuaValue.tableOf(new LuaValue[] {LuaValue.valueOf(field), value});
-  }
-
-  /** Returns a field of a table, if it is a string. */
-  static Optional<Bytes> field(LuaValue table, String name) {
-    return table.istable() && table.rawget(name) instanceof LuaString string
-        ? Optional.of(LuaStrings.toBytes(string))
-        : Optional.empty();
-  }
-
-  static Reply toReply(LuaValue value) {
-    return toReply(value, 0);
-  }
-
-  private static Reply toReply(LuaValue value, int depth) {
-    Meter.current().checkTime();
-    Meter.current().allocateObjects(1);
-    return switch (value) {
-      case LuaString string -> Reply.of(LuaStrings.toBytes(string));
-      case LuaNumber number -> Reply.of(number.tolong());
-      case LuaBoolean flag when isResp3() -> new Reply.Bool(flag.v);
-      case LuaBoolean flag when flag.v -> Reply.of(1);
-      case LuaTable _ when depth == InstructionHook.MAX_DEPTH ->
-          new Reply.Failure("ERR reached lua stack limit");
-      case LuaTable table -> scalarOf(table).orElseGet(() -> aggregateOf(table, depth + 1));
+  private Reply toReply(int depth) {
+    lua.charge(LuaStack.OBJECT_BYTES);
+    return switch (lua.type(-1)) {
+      case STRING -> Reply.of(lua.checkString(-1));
+      case NUMBER -> Reply.of(Numbers.truncate(lua.toNumber(-1)));
+      case BOOLEAN -> booleanReply(lua.toBoolean(-1));
+      case TABLE ->
+          depth == MAX_DEPTH || !lua.makeRoom(SLOTS_PER_LEVEL)
+              ? new Reply.Failure("ERR reached lua stack limit")
+              : taggedReply(depth + 1).orElseGet(() -> arrayReply(depth + 1));
       default -> Reply.Nil.INSTANCE;
     };
   }
 
-  private static Optional<Reply> scalarOf(LuaTable table) {
-    LuaValue verbatim = table.rawget("verbatim_string");
-    return field(table, "err")
-        .<Reply>map(text -> new Reply.Failure(text.toUtf8().stripTrailing()))
-        .or(() -> field(table, "ok").map(text -> new Reply.Status(text.toUtf8())))
-        .or(() ->
-            Optional.of(table.rawget("double"))
-                .filter(LuaNumber.class::isInstance)
-                .map(number -> new Reply.Decimal(Numbers.toExactText(number.todouble()))))
-        .or(() -> field(table, "big_number").map(text -> new Reply.BigNumber(text.toUtf8())))
-        .or(() ->
-            field(verbatim, "format")
-                .flatMap(format ->
-                    field(verbatim, "string").map(text -> new Reply.Formatted(format, text))));
+  private Reply booleanReply(boolean value) {
+    if (isResp3) {
+      return new Reply.Bool(value);
+    }
+    return value ? Reply.of(1) : Reply.Nil.INSTANCE;
   }
 
-  private static Reply aggregateOf(LuaTable table, int depth) {
+  private Optional<Reply> taggedReply(int depth) {
+    return stringField("err")
+        .<Reply>map(text -> new Reply.Failure(text.toUtf8().stripTrailing()))
+        .or(() -> stringField("ok").map(text -> new Reply.Status(text.toUtf8())))
+        .or(() ->
+            field(
+                "double",
+                ValueType.NUMBER,
+                () -> new Reply.Decimal(Numbers.toExactText(lua.toNumber(-1)))))
+        .or(() -> stringField("big_number").map(text -> new Reply.BigNumber(text.toUtf8())))
+        .or(() ->
+            field("verbatim_string", ValueType.TABLE, this::formattedReply).flatMap(reply -> reply))
+        .or(() ->
+            field(
+                "map",
+                ValueType.TABLE,
+                () -> new Reply.Pairs(entries(depth, /* withValues= */ true))))
+        .or(() ->
+            field(
+                "set",
+                ValueType.TABLE,
+                () -> new Reply.Members(entries(depth, /* withValues= */ false))));
+  }
+
+  private Optional<Reply> formattedReply() {
+    return stringField("format")
+        .flatMap(format -> stringField("string").map(text -> new Reply.Formatted(format, text)));
+  }
+
+  private List<Reply> entries(int depth, boolean withValues) {
     List<Reply> elements = new ArrayList<>();
-    if (table.rawget("map") instanceof LuaTable map) {
-      for (LuaValue key : TableLibrary.keysOf(map)) {
-        elements.add(toReply(key, depth));
-        elements.add(toReply(map.rawget(key), depth));
-      }
-      return new Reply.Pairs(elements);
+    lua.forEachEntry(
+        -1,
+        () -> {
+          lua.pushCopyOf(-2);
+          elements.add(toReply(depth));
+          lua.pop(1);
+          if (withValues) {
+            elements.add(toReply(depth));
+          }
+        });
+    return elements;
+  }
+
+  private Reply arrayReply(int depth) {
+    List<Reply> elements = new ArrayList<>();
+    while (lua.pushElement(-1, elements.size() + 1) != ValueType.NIL) {
+      elements.add(toReply(depth));
+      lua.pop(1);
     }
-    if (table.rawget("set") instanceof LuaTable set) {
-      for (LuaValue key : TableLibrary.keysOf(set)) {
-        elements.add(toReply(key, depth));
-      }
-      return new Reply.Members(elements);
-    }
-    for (int i = 1; !table.rawget(i).isnil(); i++) {
-      elements.add(toReply(table.rawget(i), depth));
-    }
+    lua.pop(1);
     return new Reply.Array(elements);
+  }
+
+  private Optional<Bytes> stringField(String name) {
+    return field(name, ValueType.STRING, () -> lua.checkString(-1));
+  }
+
+  /** Reads a field of the table on top, if it has that type. */
+  private <T> Optional<T> field(String name, ValueType type, Supplier<T> readTop) {
+    Optional<T> value =
+        lua.pushField(-1, name) == type ? Optional.of(readTop.get()) : Optional.empty();
+    lua.pop(1);
+    return value;
   }
 }

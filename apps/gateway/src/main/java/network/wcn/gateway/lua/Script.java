@@ -1,49 +1,56 @@
 package network.wcn.gateway.lua;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 import org.jspecify.annotations.Nullable;
-import org.luaj.vm2.LuaError;
-import org.luaj.vm2.Prototype;
-import org.luaj.vm2.compiler.LuaC;
-import org.luaj.vm2.lib.jse.JseMathLib;
 
 /** The source of a Lua script, which is compiled on demand. Safe for use by many threads. */
 public final class Script {
   public static final int MAX_SOURCE_BYTES = 128 << 10;
 
-  /** The file name in error messages. */
-  static final String NAME = "user_script";
-
-  private static final int COMPILED_BYTES_PER_SOURCE_BYTE = 32;
   private static final String FLAGS = "flags=";
   private static final String NO_WRITES = "no-writes";
   private static final Set<String> KNOWN_FLAGS =
       Set.of("", NO_WRITES, "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
-  static {
-    // Until this class has an instance, LuaJ's compiler and interpreter only approximate x^y.
-    var _ = new JseMathLib();
-  }
+  private static volatile boolean isInterpreterLoaded;
 
   private final Bytes source;
   private final String sha;
 
   /** Weak, so that a cached script retains no more memory than its source. */
-  private volatile WeakReference<@Nullable Prototype> compiled = new WeakReference<>(null);
+  private volatile WeakReference<@Nullable Bytes> bytecode = new WeakReference<>(null);
 
-  /** Runs the commands of a script. Any exception ends the script and reaches its caller. */
+  private volatile boolean wasSlow;
+
+  /** Runs the commands of a script. */
   @FunctionalInterface
   public interface Host {
+    /** Any exception ends the script, and reaches the caller of {@link #run}. */
     Reply call(List<Bytes> words);
+
+    /** Returns whether the user may run a command, given its name in lower case. */
+    default boolean allows(String command) {
+      return false;
+    }
+  }
+
+  /** Loads the interpreter, which takes a moment. The first script does that otherwise. */
+  public static void loadInterpreter() {
+    if (!isInterpreterLoaded) {
+      Interpreter.initialize();
+      isInterpreterLoaded = true;
+    }
+  }
+
+  public static boolean isInterpreterLoaded() {
+    return isInterpreterLoaded;
   }
 
   public Script(Bytes source) {
@@ -96,52 +103,83 @@ public final class Script {
     return isReadOnly;
   }
 
-  /** Throws {@link InvalidScriptException} unless the script compiles. */
-  public void validate(Meter meter) {
-    boolean _ = isReadOnly();
-    Prototype _ = compile(meter);
+  /** Returns what was last given to {@link #setSlow}, as a hint for scheduling. */
+  public boolean wasSlow() {
+    return wasSlow;
+  }
+
+  public void setSlow(boolean isSlow) {
+    wasSlow = isSlow;
   }
 
   /**
-   * Runs the script with fresh global variables, and returns its result or its Lua error.
+   * Returns the script's SHA-1, or throws {@link InvalidScriptException} if it does not compile.
+   */
+  public Reply validate(Meter meter) {
+    boolean _ = isReadOnly();
+    return Interpreter.use(
+        new ScriptRun(_ -> Reply.Nil.INSTANCE, meter),
+        lua -> {
+          load(lua);
+          return Reply.of(sha);
+        });
+  }
+
+  /**
+   * Runs the script in a fresh Lua state, and returns its result or its Lua error.
    *
    * @throws InvalidScriptException if it does not compile
    * @throws ScriptAbortedException if it reaches a limit or uses a missing feature
    */
   public Reply run(List<Bytes> keys, List<Bytes> arguments, Host host, Meter meter) {
-    return new ScriptRun(sha, host, meter).execute(compile(meter), keys, arguments);
+    ScriptRun run = new ScriptRun(host, meter);
+    return Interpreter.use(
+        run,
+        lua -> {
+          load(lua);
+          fill(lua, Globals.KEYS_INDEX, keys);
+          fill(lua, Globals.ARGV_INDEX, arguments);
+          OptionalInt errorLine = lua.run();
+          ReplyConversion result = new ReplyConversion(lua, run.version());
+          return errorLine.isEmpty()
+              ? result.toReply()
+              : new Reply.Failure(
+                  result.errorText()
+                      + " script: "
+                      + sha
+                      + ", on @user_script:"
+                      + errorLine.getAsInt()
+                      + ".");
+        });
   }
 
-  private Prototype compile(Meter meter) {
-    meter.allocate((long) source.size() * COMPILED_BYTES_PER_SOURCE_BYTE);
-    Prototype prototype = compiled.get();
-    if (prototype != null) {
-      return prototype;
+  private static void fill(LuaStack lua, int table, List<Bytes> words) {
+    for (int i = 0; i < words.size(); i++) {
+      lua.push(words.get(i));
+      lua.setElement(table, i + 1);
     }
-    try {
-      // This reads source text only, never bytecode.
-      prototype = LuaC.instance.compile(timedSource(meter), "@" + NAME);
-    } catch (ScriptAbortedException e) {
-      throw e;
-    } catch (IOException | RuntimeException | StackOverflowError e) {
-      // LuaJ reports some mistakes, such as malformed numbers, with plain Java exceptions.
+  }
+
+  /** Pushes the script as a function. */
+  private void load(LuaStack lua) {
+    Bytes known = bytecode.get();
+    if (!lua.load(known == null ? withoutShebang() : known, /* isBytecode= */ known != null)) {
       throw new InvalidScriptException(
-          "Error compiling script (new function): "
-              + (e instanceof LuaError ? e.getMessage() : NAME + ": malformed or too complex"));
+          "Error compiling script (new function): " + lua.checkString(-1).toUtf8());
     }
-    compiled = new WeakReference<>(prototype);
-    return prototype;
+    if (known == null) {
+      bytecode = new WeakReference<>(lua.dump());
+    }
   }
 
-  /** Compiling a long chain of conditions takes quadratic time. */
-  @SuppressWarnings("InputStreamSlowMultibyteRead") // LuaJ reads single bytes.
-  private InputStream timedSource(Meter meter) {
-    return new ByteArrayInputStream(source.unsafeArray()) {
-      @Override
-      public synchronized int read() {
-        meter.checkTime();
-        return super.read();
+  /** A first line that begins with {@code #} is left empty, so that line numbers stay the same. */
+  private Bytes withoutShebang() {
+    int start = 0;
+    if (source.startsWith(Bytes.utf8("#"))) {
+      while (start < source.size() && source.at(start) != '\n') {
+        start++;
       }
-    };
+    }
+    return source.slice(start, source.size());
   }
 }

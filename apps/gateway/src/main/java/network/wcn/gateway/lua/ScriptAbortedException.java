@@ -4,25 +4,32 @@ package network.wcn.gateway.lua;
 public final class ScriptAbortedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean isLimit;
-
-  private ScriptAbortedException(String subject, boolean isLimit) {
-    super(subject, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
-    this.isLimit = isLimit;
+  /** Why a script was ended. */
+  public enum Kind {
+    /** It reached a limit. The message is a clause, such as "the script was killed". */
+    LIMIT,
+    /** It used a missing feature. The message is a noun phrase. */
+    UNSUPPORTED,
+    /** It could not wait for its turn, and can be sent again. The message is a clause. */
+    BUSY
   }
 
-  /** {@code event} is a clause, such as "the script was killed". */
-  static ScriptAbortedException limit(String event) {
-    return new ScriptAbortedException(event, /* isLimit= */ true);
+  private final Kind kind;
+
+  public ScriptAbortedException(Kind kind, String message) {
+    super(message, null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
+    this.kind = kind;
   }
 
-  /** {@code feature} is a noun phrase. */
-  static ScriptAbortedException unsupported(String feature) {
-    return new ScriptAbortedException(feature, /* isLimit= */ false);
+  public static ScriptAbortedException limit(String event) {
+    return new ScriptAbortedException(Kind.LIMIT, event);
   }
 
-  /** Returns true if the script reached a limit, and false if it used a missing Lua feature. */
-  public boolean isLimit() {
-    return isLimit;
+  static ScriptAbortedException nestedTooDeeply() {
+    return limit("the script nested calls, patterns or data too deeply");
+  }
+
+  public Kind kind() {
+    return kind;
   }
 }

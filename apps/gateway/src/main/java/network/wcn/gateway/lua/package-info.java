@@ -1,9 +1,11 @@
 /**
  * Runs Lua scripts in a sandbox. Begin with {@code Script}.
  *
- * <p>LuaJ compiles and interprets them. None of its libraries is loaded: they reach files and Java
- * classes, cannot be interrupted, and differ from Lua 5.1 in patterns and number formats. The
- * libraries here are immutable, are shared by all runs, and charge the current run's {@code Meter}.
+ * <p>The interpreter is the C implementation of Lua 5.1, compiled to WebAssembly ({@code
+ * src/main/wasm}) and from there to JVM bytecode. It can reach only its {@code LuaMemory}, which
+ * enforces the limits, and the Java functions that {@code Globals} gives it.
+ *
+ * @see "docs/internals/scripts.md"
  */
 @NullMarked
 package network.wcn.gateway.lua;

@@ -23,6 +23,7 @@ import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.ReplyEncoder;
 import network.wcn.gateway.resp.Version;
+import network.wcn.port.metrics.Metrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,10 @@ class SessionTest {
           new Store.Options(Duration.ofSeconds(500), false, false, false));
   private Session session =
       new Session(
-          7, new Accounts.Open(store), new Scripts(Scripts.Options.DEFAULT, 1), new Statistics());
+          7,
+          new Accounts.Open(store),
+          new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
+          new Statistics());
   private long reservedBytes;
 
   @AfterEach
@@ -53,7 +57,7 @@ class SessionTest {
         new Session(
             7,
             new Accounts.Listed(Map.of(Bytes.utf8("default"), account)),
-            new Scripts(Scripts.Options.DEFAULT, 1),
+            new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
             new Statistics());
   }
 
@@ -220,7 +224,7 @@ class SessionTest {
         new Session(
             7,
             new Accounts.Listed(Map.of(Bytes.utf8("a"), account, Bytes.utf8("b"), account)),
-            new Scripts(Scripts.Options.DEFAULT, 2),
+            new Scripts(Scripts.Options.DEFAULT, 2, Metrics.none()),
             new Statistics());
     String show = "SCRIPT SHOW " + new Script(Bytes.utf8("return")).sha();
     expect("AUTH a p => +OK");
@@ -329,7 +333,7 @@ class SessionTest {
                     store.records(),
                     clock,
                     new Store.Options(Duration.ofDays(1), false, false, false))),
-            new Scripts(Scripts.Options.DEFAULT, 1),
+            new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
             new Statistics());
 
     assertEquals("*2 1800000000 250000", call("TIME"));

@@ -2,11 +2,19 @@ package network.wcn.gateway.connection;
 
 import static network.wcn.harness.Waiting.await;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.wcn.domain.Bytes;
+import network.wcn.gateway.command.Action;
+import network.wcn.gateway.scheduler.Caller;
+import network.wcn.gateway.scheduler.ScriptJob;
+import network.wcn.gateway.scheduler.ScriptScheduler;
+import network.wcn.port.metrics.Metrics;
 import org.junit.jupiter.api.Test;
 
 class CommandRunnerTest {
@@ -38,5 +46,29 @@ class CommandRunnerTest {
 
     end.complete(true);
     await().until(() -> started.contains("second"));
+  }
+
+  @Test
+  void aLargeCommandDoesNotWaitForALargeScript() {
+    CommandRunner runner = new CommandRunner(Thread::startVirtualThread, 1 << 20);
+    ScriptJob job =
+        new ScriptScheduler(() -> 0, Duration.ofSeconds(1), 1 << 20, 2, Metrics.none())
+            .newJob(new Caller(Bytes.empty(), 1));
+    CompletableFuture<Boolean> hasScriptStarted = new CompletableFuture<>();
+    CompletableFuture<Boolean> hasCommandRun = new CompletableFuture<>();
+    runner.start(
+        new Action.Work("eval", List.of(), Set.of(), true, null, null, null, Optional.of(job)),
+        8 << 20,
+        new BufferBudget(1 << 20).open(),
+        Runnable::run,
+        _ -> {
+          hasScriptStarted.complete(true);
+          hasCommandRun.join();
+        });
+    hasScriptStarted.join();
+
+    runner.execute(List.of(), 8 << 20, () -> hasCommandRun.complete(true));
+
+    await().until(hasCommandRun::isDone);
   }
 }

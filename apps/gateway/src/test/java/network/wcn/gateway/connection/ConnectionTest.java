@@ -55,7 +55,7 @@ class ConnectionTest {
   private void serve(Accounts accounts, int maxParallel, Executor loop) {
     new GatewayProtocol(
             accounts,
-            new Scripts(Scripts.Options.DEFAULT, 1),
+            new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
             new ConnectionLimits(maxParallel, 1 << 20),
             /* hasLegacyErrorCodes= */ false,
             started::add,

@@ -3,6 +3,7 @@ package network.wcn.gateway.connection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.domain.Bytes;
@@ -15,7 +16,9 @@ class KeyOrderTest {
   private static KeyOrder.Turn write(String command, String field, Runnable start) {
     List<Bytes> keys = List.of(Bytes.utf8("k"));
     return new KeyOrder.Turn(
-        new Action.Work(command, keys, Set.of(Bytes.utf8(field)), true, null, null, null), start);
+        new Action.Work(
+            command, keys, Set.of(Bytes.utf8(field)), true, null, null, null, Optional.empty()),
+        start);
   }
 
   @SuppressWarnings("NullAway") // The order never runs a command.

@@ -3,36 +3,62 @@ package network.wcn.gateway.lua;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Time passes only when a script checks it, so no result depends on the machine's speed. */
 class SandboxTest {
-  private static final Bytes USER = Bytes.utf8("user");
+  private static final int MAX_BYTES = 4 << 20;
 
-  private final AtomicLong nanos = new AtomicLong();
-  private final ScriptPool pool =
-      new ScriptPool(() -> nanos.addAndGet(1000), Duration.ofMillis(200), 3 << 20);
+  private static final class CountingMeter implements Meter {
+    private int checksLeft;
 
-  private Reply run(String source) {
-    try (Meter meter = pool.open(USER)) {
-      return new Script(Bytes.utf8(source)).run(List.of(), List.of(), _ -> Reply.OK, meter);
+    CountingMeter(int checks) {
+      this.checksLeft = checks;
+    }
+
+    @Override
+    public void checkTime() {
+      if (checksLeft-- == 0) {
+        throw ScriptAbortedException.limit("out of time");
+      }
+    }
+
+    @Override
+    public void checkMemory(long bytes) {
+      if (bytes > MAX_BYTES) {
+        throw ScriptAbortedException.limit("out of memory");
+      }
+    }
+
+    @Override
+    public long elapsedNanos() {
+      return 0;
     }
   }
 
-  private void assertAborted(String source, String reason) {
-    assertThatThrownBy(() -> run("return pcall(function() " + source + " end) and 1"))
+  private static Reply run(String source, int checks) {
+    return new Script(Bytes.utf8(source))
+        .run(List.of(), List.of(), _ -> Reply.OK, new CountingMeter(checks));
+  }
+
+  private static Reply run(String source) {
+    return run(source, Integer.MAX_VALUE);
+  }
+
+  private static void assertAborted(String source, int checks, String reason) {
+    assertThatThrownBy(() -> run("return pcall(function() " + source + " end) and 1", checks))
         .isInstanceOf(ScriptAbortedException.class)
         .hasMessageContaining(reason);
+    assertEquals(Reply.of("ab"), run("return ('ba'):reverse()"));
   }
 
   @ParameterizedTest
@@ -41,59 +67,122 @@ class SandboxTest {
         "while true do end",
         "local function f() return f() end f()",
         "xpcall(error, function() while true do end end)",
+        "coroutine.wrap(function() while true do end end)()",
+        "while true do pcall(error) end",
+        "do local p = newproxy(true) getmetatable(p).__gc = function() while true do end end end for i = 1, 1e9 do local _ = {} end",
         "('a'):rep(40):find(('a*'):rep(40) .. 'b')",
-        "('a'):rep(1e6):find('ab', 1, true)"
+        "('a'):rep(1e5):find(('a'):rep(5e4) .. 'b', 1, true)",
+        "(''):rep(2^31 - 1)",
+        "table.insert({}, -2^31, 1)",
+        "loadstring('return a' .. (' and a'):rep(5e4))",
+        "struct.size((' '):rep(1e4))"
       })
   void timeIsLimited(String source) {
-    assertAborted(source, "ran for more than 200 ms");
+    assertAborted(source, 3000, "out of time");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "('ab'):rep(2^40)",
+        "('ab'):rep(2^30)",
         "local s = 'a' while true do s = s .. s end",
         "local t = {} for i = 1, 1e9 do t[i] = i end",
         "local t while true do t = {t} end",
         "local f while true do local g = f f = function() return g end end",
+        "local t = {} while true do t[#t + 1] = coroutine.create(function() end) end",
         "local s = ('a'):rep(1e5) s:gsub('.', s)",
-        "table.insert({}, -2^31, 1)",
-        "local s = ('a'):rep(1e6) table.concat({s, s}, s)",
-        "local s = ('a'):rep(1e6) string.format('%s%s', s, s)",
-        "local function f(...) return f(1, ...) end f()",
+        "local s = ('a'):rep(5e5) table.concat({s, s, s, s, s}, s)",
         "local t = {} for i = 1, 50 do t = {t, t} end cjson.encode(t)",
-        "cjson.decode('[' .. ('[],'):rep(5e4) .. '1]')",
+        "cjson.decode('[' .. ('[],'):rep(2e5) .. '1]')",
+        "local t = {('a'):rep(1e4)} for i = 1, 15 do t = {t, t} end cmsgpack.pack(t)",
+        "local s = ('a'):rep(5e5) struct.pack('ssssssss', s, s, s, s, s, s, s, s)",
         "local s = ('a'):rep(1e5) while true do redis.call('append', 'k', s) end"
       })
   void memoryIsLimited(String source) {
-    assertAborted(source, "allocated more than");
+    assertAborted(source, Integer.MAX_VALUE, "out of memory");
+  }
+
+  @Test
+  void garbageDoesNotCountTowardsTheMemoryLimit() {
+    String source = "local s = ('a'):rep(1e5) for i = 1, 100 do redis.sha1hex(s .. i) end return 1";
+
+    assertEquals(Reply.of(1), run(source));
+  }
+
+  @Test
+  void encodingAStringAsJsonNeedsLittleMoreThanItsLength() {
+    assertEquals(Reply.of(600_002), run("return #cjson.encode(('a'):rep(6e5))"));
   }
 
   @Test
   void aReplyCannotMultiplySharedTables() {
     assertThatThrownBy(() -> run("local t = {} for i = 1, 50 do t = {t, t} end return t"))
-        .hasMessageContaining("allocated more than");
+        .hasMessage("out of memory");
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "local function f() f() end f()", "local t = {} t[1] = t cjson.encode(t)",
-        "tostring(setmetatable({}, {__tostring = tostring}))", "('a'):find(('a?'):rep(300))"
+        "('a'):rep(1e4):find(('a?'):rep(1e4))",
+        "cmsgpack.unpack(('\\145'):rep(1e4))",
+        "local function f() ('a'):gsub('a', f) end f()"
       })
-  void nestingIsLimited(String source) {
-    assertAborted(source, "nested more than 200");
+  void nestingThatWouldOverflowTheNativeStackIsLimited(String source) {
+    assertAborted(source, Integer.MAX_VALUE, "too deeply");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          local function f() f() end f()                              | stack overflow
+          tostring(setmetatable({}, {__tostring = tostring}))         | C stack overflow
+          local function f() assert(pcall(f)) end f()                 | C stack overflow
+          local t = {} t[1] = t cjson.encode(t)                       | excessive nesting
+          cjson.decode(('['):rep(1e4))                                | too many nested
+          unpack({}, -2^31, 2^31 - 1)                                 | too many results
+          assert(loadstring('return ' .. ('('):rep(1e3)))             | too many syntax levels
+          assert(loadstring(string.dump(function() end)))             | unexpected symbol
+          """)
+  void luaReportsOtherExcessesAsErrors(String source, String error) {
+    assertThat(run(source).toString()).contains(error);
+  }
+
+  /** These corrupt the memory of Lua 5.1.5 and Lua BitOp as they were released. */
+  @Test
+  void knownMemoryErrorsAreFixed() {
+    String parameters =
+        IntStream.range(0, 150).mapToObj(i -> "p" + i + ",").collect(Collectors.joining());
+
+    assertEquals(Reply.of("0000FFFF"), run("return bit.tohex(65535, -2^31)"));
+    assertEquals(
+        Reply.of(7),
+        run("local function f(" + parameters + "...) return 7 end return coroutine.wrap(f)()"));
+    assertEquals(
+        Reply.of("name:1: unexpected symbol near '+'"),
+        run(
+            """
+            local function read() collectgarbage() local _ = ('x'):rep(9) .. math.random() return '+' end
+            return select(2, load(read, '=name'))
+            """));
   }
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"io", "luajava", "require", "package", "debug", "dofile", "loadfile", "print"})
+      strings = {"io", "require", "package", "module", "debug", "dofile", "loadfile", "print"})
   void nothingLeadsOutOfTheSandbox(String name) {
     assertThat(run("return " + name).toString()).contains("nonexistent global variable '" + name);
   }
 
+  @Test
+  void theInterpreterImportsNoSystemCall() {
+    assertThat(wcn.generated.CompiledLua.load().importSection().stream().map(each -> each.name()))
+        .containsExactlyInAnyOrder("protect", "unwind", "call");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"\033LuaR", "return 1x", "return ((", "break"})
+  @ValueSource(strings = {"\033LuaQ", "return 1x", "return ((", "break"})
   void onlyValidSourceTextCompiles(String source) {
     assertThatThrownBy(() -> run(source)).isInstanceOf(InvalidScriptException.class);
   }
@@ -111,28 +200,47 @@ class SandboxTest {
         "setmetatable(_G, nil)",
         "setmetatable({}, {__newindex = cjson}).x = 1"
       })
-  void aScriptCannotLeaveStateForOthers(String source) {
+  void globalsAndLibrariesAreReadOnly(String source) {
     assertThat(run(source).toString()).contains("Attempt to modify a readonly table");
   }
 
   @Test
-  void whereLuaJWouldGiveAnotherResultThanRedisTheScriptIsAborted() {
-    assertAborted("return 'a' < '\\200'", "non-ASCII");
-    assertAborted("return '36893488147419103232' + 1", "tonumber");
-    assertAborted("return #setmetatable({}, {__len = type})", "__len");
-    assertAborted("loadstring('')", "loadstring");
+  void aScriptLeavesNoStateForOthers() {
+    String change =
+        "cjson.encode_number_precision(1) KEYS[1] = 'k' setfenv(0, {}) collectgarbage('stop')";
+    assertEquals(Reply.Nil.INSTANCE, run(change));
+
+    // Idle interpreters are used in turn.
+    for (int i = 0; i < 20; i++) {
+      assertEquals(Reply.of("1.25 0"), run("return cjson.encode(1.25) .. ' ' .. #KEYS"));
+    }
   }
 
   @Test
-  void aLongScriptDelaysOnlyOtherLongOnesAndItsUserCanKillIt() {
-    try (Meter running = pool.open(USER)) {
-      running.allocate(1 << 20);
-      assertEquals(Reply.of(1), run("return 1"));
-      assertAborted("while true do end", "too many long scripts");
-      assertFalse(pool.kill(Bytes.utf8("another")));
-      assertTrue(pool.kill(USER));
-      assertThatThrownBy(running::checkTime).hasMessageContaining("killed");
+  void aLaterRunFindsNoDataOfAnEarlierOneInItsMemory() {
+    LuaMemory memory = new LuaMemory(1);
+    int[] snapshot = memory.snapshot();
+    int _ = memory.grow(1);
+    memory.fill((byte) 7, 0, 2 * LuaMemory.PAGE_SIZE);
+
+    memory.trim();
+    memory.restore(snapshot, new CountingMeter(Integer.MAX_VALUE));
+
+    assertThatThrownBy(() -> memory.writeI32(LuaMemory.PAGE_SIZE, 1))
+        .hasMessageContaining("outside");
+    int _ = memory.grow(1);
+    assertThat(memory.readBytes(0, 2 * LuaMemory.PAGE_SIZE)).containsOnly(0);
+  }
+
+  @Test
+  void errorsNameTheSameLineWhenAScriptRunsAgain() {
+    Script script = new Script(Bytes.utf8("#!lua\nlocal a\nerror('boom')"));
+
+    for (int i = 0; i < 2; i++) {
+      assertEquals(
+          new Reply.Failure(
+              "ERR user_script:3: boom script: " + script.sha() + ", on @user_script:3."),
+          script.run(List.of(), List.of(), _ -> Reply.OK, new CountingMeter(Integer.MAX_VALUE)));
     }
-    assertFalse(pool.kill(USER));
   }
 }

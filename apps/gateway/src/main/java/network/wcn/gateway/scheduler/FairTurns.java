@@ -1,0 +1,135 @@
+package network.wcn.gateway.scheduler;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import network.wcn.domain.Bytes;
+
+/**
+ * A semaphore that serves users in rotation, and the connections of each user in rotation too. So
+ * the wait of a caller does not depend on how many requests others have queued. Thread-safe.
+ */
+final class FairTurns {
+  private final int maxPerUser;
+
+  /** The next to be served comes first, at both levels. */
+  @GuardedBy("this")
+  private final SequencedMap<Bytes, SequencedMap<Long, Queue<CompletableFuture<Caller>>>> waiting =
+      new LinkedHashMap<>();
+
+  @GuardedBy("this")
+  private final Map<Bytes, Integer> heldByUser = new HashMap<>();
+
+  @GuardedBy("this")
+  private int free;
+
+  @GuardedBy("this")
+  private int waitingCount;
+
+  FairTurns(int count, int maxPerUser) {
+    this.free = count;
+    this.maxPerUser = maxPerUser;
+  }
+
+  /** Returns a future that completes when the caller has a turn. It must then release that. */
+  synchronized CompletableFuture<Caller> request(Caller caller) {
+    CompletableFuture<Caller> turn = new CompletableFuture<>();
+    waiting
+        .computeIfAbsent(caller.user(), _ -> new LinkedHashMap<>())
+        .computeIfAbsent(caller.connection(), _ -> new ArrayDeque<>())
+        .add(turn);
+    waitingCount++;
+    grantNext();
+    return turn;
+  }
+
+  /** Returns false, without a turn, if the caller's turn does not come within {@code maxWait}. */
+  boolean tryTake(Caller caller, Duration maxWait) {
+    CompletableFuture<Caller> turn = request(caller);
+    boolean hasCome =
+        turn.thenApply(_ -> true)
+            .completeOnTimeout(false, maxWait.toNanos(), TimeUnit.NANOSECONDS)
+            .join();
+    return hasCome || !withdraw(caller, turn);
+  }
+
+  /** Returns false if it is too late, because the turn has come. */
+  private synchronized boolean withdraw(Caller caller, CompletableFuture<Caller> turn) {
+    if (turn.isDone()) {
+      return false;
+    }
+    var connections = Objects.requireNonNull(waiting.get(caller.user()));
+    var queue = Objects.requireNonNull(connections.get(caller.connection()));
+    queue.remove(turn);
+    waitingCount--;
+    if (queue.isEmpty()) {
+      connections.remove(caller.connection());
+    }
+    if (connections.isEmpty()) {
+      waiting.remove(caller.user());
+    }
+    return true;
+  }
+
+  void take(Caller caller) {
+    Caller _ = request(caller).join();
+  }
+
+  synchronized void release(Caller caller) {
+    free++;
+    heldByUser.compute(caller.user(), (_, held) -> held == null || held == 1 ? null : held - 1);
+    // Whoever has begun to wait during this turn goes first.
+    moveToBack(caller);
+    grantNext();
+  }
+
+  synchronized int waitingCount() {
+    return waitingCount;
+  }
+
+  @GuardedBy("this")
+  private boolean hasTurnFor(Bytes user) {
+    return free > 0 && heldByUser.getOrDefault(user, 0) < maxPerUser;
+  }
+
+  @GuardedBy("this")
+  private void grantNext() {
+    for (var ofUser : waiting.entrySet()) {
+      if (hasTurnFor(ofUser.getKey())) {
+        var ofConnection = ofUser.getValue().firstEntry();
+        Caller caller = new Caller(ofUser.getKey(), ofConnection.getKey());
+        CompletableFuture<Caller> turn = ofConnection.getValue().remove();
+        waitingCount--;
+        free--;
+        heldByUser.merge(caller.user(), 1, Integer::sum);
+        moveToBack(caller);
+        turn.complete(caller);
+        return;
+      }
+    }
+  }
+
+  /** Also drops the caller's queue if it is empty. */
+  @GuardedBy("this")
+  private void moveToBack(Caller caller) {
+    var connections = waiting.remove(caller.user());
+    if (connections == null) {
+      return;
+    }
+    var queue = connections.remove(caller.connection());
+    if (queue != null && !queue.isEmpty()) {
+      connections.put(caller.connection(), queue);
+    }
+    if (!connections.isEmpty()) {
+      waiting.put(caller.user(), connections);
+    }
+  }
+}

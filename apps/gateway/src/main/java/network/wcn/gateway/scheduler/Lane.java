@@ -1,0 +1,16 @@
+package network.wcn.gateway.scheduler;
+
+/** How much a script may use. It begins in the first lane, and starts over in a later one. */
+enum Lane {
+  /** Costs about as much as a plain command, and runs like one: at once, on the caller's thread. */
+  INLINE,
+
+  /** Needs at most one time slice on a script thread. */
+  SHORT,
+
+  /** Needs several time slices. Each user runs one such script at a time. */
+  LONG,
+
+  /** Needs much memory. The gateway runs one such script at a time. */
+  LARGE
+}

@@ -1,0 +1,83 @@
+package network.wcn.gateway.scheduler;
+
+import network.wcn.gateway.lua.Meter;
+import network.wcn.gateway.lua.ScriptAbortedException;
+
+/** Holds one run of a script to the limits of its lane, and pauses it after each time slice. */
+final class RunMeter implements Meter {
+  private final ScriptScheduler scheduler;
+  private final Caller caller;
+  private final Lane lane;
+  private final long sliceNanos;
+  private long earlierSlicesNanos;
+  private long sliceStartNanos;
+  private volatile boolean isKilled;
+
+  RunMeter(ScriptScheduler scheduler, Caller caller, Lane lane) {
+    this.scheduler = scheduler;
+    this.caller = caller;
+    this.lane = lane;
+    this.sliceNanos =
+        lane == Lane.INLINE
+            ? ScriptScheduler.INLINE_NANOS
+            : Math.min(ScriptScheduler.SLICE_NANOS, scheduler.timeout().toNanos());
+  }
+
+  Caller caller() {
+    return caller;
+  }
+
+  void startSlice() {
+    sliceStartNanos = scheduler.ticker().nanos();
+  }
+
+  /** May be called from any thread. */
+  void kill() {
+    isKilled = true;
+  }
+
+  @Override
+  public long elapsedNanos() {
+    return earlierSlicesNanos + scheduler.ticker().nanos() - sliceStartNanos;
+  }
+
+  @Override
+  public void checkTime() {
+    if (isKilled) {
+      throw ScriptAbortedException.limit("the script was killed by user with SCRIPT KILL");
+    }
+    long elapsedNanos = elapsedNanos();
+    if (elapsedNanos - earlierSlicesNanos < sliceNanos) {
+      return;
+    }
+    switch (lane) {
+      case INLINE -> throw new LaneExceededException(Lane.SHORT);
+      case SHORT -> throw new LaneExceededException(Lane.LONG);
+      case LONG, LARGE -> pause(elapsedNanos);
+    }
+  }
+
+  private void pause(long elapsedNanos) {
+    if (elapsedNanos >= scheduler.timeout().toNanos()) {
+      throw ScriptAbortedException.limit(
+          "the script ran for more than " + scheduler.timeout().toMillis() + " ms");
+    }
+    earlierSlicesNanos = elapsedNanos;
+    scheduler.endSlice(caller);
+    startSlice();
+  }
+
+  @Override
+  public void checkMemory(long bytes) {
+    if (bytes <= scheduler.maxBytes(lane)) {
+      return;
+    }
+    long maxBytes = scheduler.maxBytes(Lane.LARGE);
+    if (bytes > maxBytes) {
+      throw ScriptAbortedException.limit(
+          "the script needed more than " + maxBytes + " bytes of memory");
+    }
+    throw new LaneExceededException(
+        bytes <= scheduler.maxBytes(Lane.SHORT) ? Lane.SHORT : Lane.LARGE);
+  }
+}

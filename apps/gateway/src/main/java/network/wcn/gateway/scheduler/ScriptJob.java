@@ -1,0 +1,115 @@
+package network.wcn.gateway.scheduler;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.gateway.lua.Meter;
+import network.wcn.gateway.lua.Script;
+import network.wcn.gateway.lua.ScriptAbortedException;
+
+/**
+ * The scripts of one request, on their way through the lanes. Its methods may be called from
+ * several threads, but not at the same time.
+ */
+public final class ScriptJob {
+  private final ScriptScheduler scheduler;
+  private final Caller caller;
+  private Lane lane = Lane.INLINE;
+  private Admission admission = () -> true;
+  private boolean isRefused;
+
+  /** Whether a run of the current attempt has taken too long for the first lane. */
+  private boolean isSlow;
+
+  /** Lets the connection take part when its script turns out to be long or large. */
+  @FunctionalInterface
+  public interface Admission {
+    /** Returns whether the script may wait for its turn, which can take many seconds. */
+    boolean beforeLongWait();
+  }
+
+  ScriptJob(ScriptScheduler scheduler, Caller caller) {
+    this.scheduler = scheduler;
+    this.caller = caller;
+  }
+
+  /**
+   * Runs the whole request as {@link #repeat} does, and then gives up its seat. It is synchronized
+   * because a read that lacked memory can be started again before this has returned.
+   */
+  public synchronized void execute(Admission ofConnection, Runnable request) {
+    admission = ofConnection;
+    try {
+      boolean _ =
+          repeat(() -> {
+            request.run();
+            return true;
+          });
+    } finally {
+      leaveLane();
+    }
+  }
+
+  /**
+   * Calls {@code attempt} until its scripts stay within their lane, and waits for a seat before
+   * each further call. An attempt that ends with {@link LaneExceededException} must have changed
+   * nothing.
+   */
+  public <T> T repeat(Supplier<T> attempt) {
+    while (true) {
+      try {
+        return attempt.get();
+      } catch (LaneExceededException e) {
+        moveTo(e.needed());
+      }
+    }
+  }
+
+  private void moveTo(Lane next) {
+    leaveLane();
+    isSlow = next != Lane.SHORT;
+    if (scheduler.takeSeat(next, caller, next == Lane.SHORT || admission.beforeLongWait())) {
+      lane = next;
+    } else {
+      isRefused = true;
+    }
+  }
+
+  private void leaveLane() {
+    if (lane != Lane.INLINE) {
+      scheduler.releaseSeat(lane, caller);
+      lane = Lane.INLINE;
+    }
+  }
+
+  /**
+   * Runs or compiles a script once, within the limits of the current lane.
+   *
+   * @throws LaneExceededException if it needs a later lane
+   */
+  public <T> T run(Script script, Function<Meter, T> steps) {
+    if (isRefused) {
+      throw new ScriptAbortedException(
+          ScriptAbortedException.Kind.BUSY, "too many long scripts are waiting");
+    }
+    if (lane == Lane.INLINE && (script.wasSlow() || !Script.isInterpreterLoaded())) {
+      throw new LaneExceededException(Lane.SHORT);
+    }
+    RunMeter meter = new RunMeter(scheduler, caller, lane);
+    Supplier<T> measured =
+        () -> {
+          Script.loadInterpreter();
+          meter.startSlice();
+          try {
+            return steps.apply(meter);
+          } finally {
+            if (meter.elapsedNanos() >= ScriptScheduler.INLINE_NANOS) {
+              isSlow = true;
+              script.setSlow(true);
+            }
+          }
+        };
+    T result = lane == Lane.INLINE ? measured.get() : scheduler.runOnScriptThread(meter, measured);
+    script.setSlow(isSlow);
+    return result;
+  }
+}

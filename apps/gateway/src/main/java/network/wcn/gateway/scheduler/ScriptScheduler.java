@@ -1,0 +1,149 @@
+package network.wcn.gateway.scheduler;
+
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+
+/**
+ * The CPU time and memory that the scripts of one gateway share. Thread-safe.
+ *
+ * <p>A run has no effect until its command commits, so it can be discarded and repeated. Every
+ * script therefore begins with small limits, and starts over in a later {@link Lane} if it exceeds
+ * them. It waits for a <i>seat</i> in that lane while it holds nothing but its request. A script
+ * with a seat reads its key, and then takes turns with the others on the script threads, which use
+ * at most half of the cores.
+ */
+public final class ScriptScheduler {
+  static final long INLINE_NANOS = 500_000;
+  static final long SLICE_NANOS = 20_000_000;
+
+  private static final long INLINE_BYTES = 960 << 10;
+  private static final int SHORT_SEATS = 64;
+  private static final int LONG_SEATS = 4;
+  private static final int MAX_CORES = 4;
+
+  /**
+   * Bounds the wait of a long script, so that a backlog of endless ones does not last for hours.
+   */
+  private static final int TIMEOUTS_PER_WAIT = 15;
+
+  /** Holds the deepest recursion that Lua's own limits allow. */
+  private static final long STACK_BYTES = 8 << 20;
+
+  private static final Executor THREADS =
+      Executors.newCachedThreadPool(
+          Thread.ofPlatform().name("gateway-script-", 0).daemon().stackSize(STACK_BYTES).factory());
+
+  private final Ticker ticker;
+  private final Duration timeout;
+  private final long memoryBytes;
+  private final FairTurns cores;
+  private final Map<Lane, FairTurns> seats =
+      Map.of(
+          Lane.SHORT, new FairTurns(SHORT_SEATS, SHORT_SEATS),
+          Lane.LONG, new FairTurns(LONG_SEATS, 1),
+          Lane.LARGE, new FairTurns(1, 1));
+  private final Map<Lane, Metrics.Counter> admissions = new EnumMap<>(Lane.class);
+  private final Set<RunMeter> running = ConcurrentHashMap.newKeySet();
+
+  /**
+   * Makes a scheduler for a machine with {@code coreCount} cores.
+   *
+   * @param timeout of one run, without the time for which it waits
+   * @param memoryBytes two thirds are for one large script, and the rest for all others
+   */
+  public ScriptScheduler(
+      Ticker ticker, Duration timeout, long memoryBytes, int coreCount, Metrics metrics) {
+    this.ticker = ticker;
+    this.timeout = timeout;
+    this.memoryBytes = memoryBytes;
+    int scriptCores = Math.clamp(coreCount / 2, 1, MAX_CORES);
+    this.cores = new FairTurns(scriptCores, scriptCores);
+    seats.forEach((lane, turns) -> {
+      String label = lane.name().toLowerCase(Locale.ROOT);
+      admissions.put(lane, metrics.counter("wcn_gateway_scheduled_scripts_total", "lane", label));
+      metrics.gauge("wcn_gateway_waiting_scripts", turns::waitingCount, "lane", label);
+    });
+  }
+
+  /** Returns the job for the scripts of one request. */
+  public ScriptJob newJob(Caller caller) {
+    return new ScriptJob(this, caller);
+  }
+
+  /** Stops the user's scripts that are on a script thread, and returns whether there were any. */
+  public boolean kill(Bytes user) {
+    List<RunMeter> own = running.stream().filter(run -> run.caller().user().equals(user)).toList();
+    own.forEach(RunMeter::kill);
+    return !own.isEmpty();
+  }
+
+  Ticker ticker() {
+    return ticker;
+  }
+
+  Duration timeout() {
+    return timeout;
+  }
+
+  long maxBytes(Lane lane) {
+    return switch (lane) {
+      case INLINE -> INLINE_BYTES;
+      case SHORT, LONG -> Math.max(INLINE_BYTES, memoryBytes / 3 / (MAX_CORES + LONG_SEATS));
+      case LARGE -> memoryBytes * 2 / 3;
+    };
+  }
+
+  /** Returns false if the caller gets no seat in time, or would have to wait and may not. */
+  boolean takeSeat(Lane lane, Caller caller, boolean mayWait) {
+    if (lane == Lane.SHORT) {
+      seatsOf(lane).take(caller);
+    } else if (!seatsOf(lane)
+        .tryTake(caller, timeout.multipliedBy(mayWait ? TIMEOUTS_PER_WAIT : 0))) {
+      return false;
+    }
+    Objects.requireNonNull(admissions.get(lane)).increment();
+    return true;
+  }
+
+  void releaseSeat(Lane lane, Caller caller) {
+    seatsOf(lane).release(caller);
+  }
+
+  private FairTurns seatsOf(Lane lane) {
+    return Objects.requireNonNull(seats.get(lane));
+  }
+
+  /** Waits for a core, and then for {@code run} on a script thread. */
+  <T> T runOnScriptThread(RunMeter meter, Supplier<T> run) {
+    cores.take(meter.caller());
+    running.add(meter);
+    try {
+      return CompletableFuture.supplyAsync(run, THREADS).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } finally {
+      running.remove(meter);
+      cores.release(meter.caller());
+    }
+  }
+
+  /** Lets the scripts that wait for a core go first. */
+  void endSlice(Caller caller) {
+    cores.release(caller);
+    cores.take(caller);
+  }
+}

@@ -1,0 +1,59 @@
+package network.wcn.gateway.scheduler;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import network.wcn.domain.Bytes;
+import org.junit.jupiter.api.Test;
+
+class FairTurnsTest {
+  private final List<String> served = new ArrayList<>();
+  private final Queue<Caller> holders = new ArrayDeque<>();
+
+  /** A caller is a letter for the user and a digit for the connection. */
+  private void request(FairTurns turns, String callers) {
+    for (String name : callers.split(" ", -1)) {
+      Caller caller = new Caller(Bytes.utf8(name.substring(0, 1)), name.charAt(1));
+      var _ = turns.request(caller).thenAccept(holders::add).thenRun(() -> served.add(name));
+    }
+  }
+
+  private String serveAll(FairTurns turns) {
+    while (!holders.isEmpty()) {
+      turns.release(holders.remove());
+    }
+    assertEquals(0, turns.waitingCount());
+    return String.join(" ", served);
+  }
+
+  @Test
+  void aConnectionWaitsForOneRequestOfAnotherHoweverManyThatHasQueued() {
+    FairTurns turns = new FairTurns(1, 1);
+    request(turns, "a1 a1 a1 a1 a2 a2");
+
+    assertEquals("a1 a2 a1 a2 a1 a1", serveAll(turns));
+  }
+
+  @Test
+  void aUserWaitsForOneRequestOfAnotherHoweverManyConnectionsThatHas() {
+    FairTurns turns = new FairTurns(1, 1);
+    request(turns, "a1 a2 a3 a4 b5 b5");
+
+    assertEquals("a1 b5 a2 b5 a3 a4", serveAll(turns));
+  }
+
+  @Test
+  void aUserAtItsLimitLeavesTheFreeTurnsToOthers() {
+    FairTurns turns = new FairTurns(2, 1);
+    request(turns, "a1 a2 b3 c4");
+
+    assertEquals(List.of("a1", "b3"), served);
+    assertFalse(turns.tryTake(new Caller(Bytes.utf8("d"), 5), Duration.ZERO));
+    assertEquals("a1 b3 c4 a2", serveAll(turns));
+  }
+}

@@ -1,0 +1,170 @@
+package network.wcn.gateway.scheduler;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.gateway.lua.Meter;
+import network.wcn.gateway.lua.Script;
+import network.wcn.gateway.lua.ScriptAbortedException;
+import network.wcn.port.metrics.Metrics;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The steps of these jobs move the clock themselves, so no result depends on real time. */
+class ScriptSchedulerTest {
+  private static final long MILLISECOND = 1_000_000;
+
+  private final AtomicLong nanos = new AtomicLong();
+  private final ScriptScheduler scheduler =
+      new ScriptScheduler(nanos::get, Duration.ofMillis(200), 48 << 20, 2, Metrics.none());
+  private final Script script = new Script(Bytes.empty());
+  private final List<String> threads = new CopyOnWriteArrayList<>();
+
+  @BeforeAll
+  static void loadTheInterpreter() {
+    Script.loadInterpreter();
+  }
+
+  private void run(String user, boolean mayWait, Consumer<Meter> steps) {
+    ScriptJob job = scheduler.newJob(new Caller(Bytes.utf8(user), 1));
+    Function<Meter, Boolean> noted =
+        meter -> {
+          threads.add(
+              Thread.currentThread().getName().startsWith("gateway-script") ? "script" : "caller");
+          steps.accept(meter);
+          return true;
+        };
+    job.execute(() -> mayWait, () -> assertTrue(job.run(script, noted)));
+  }
+
+  private CompletableFuture<Void> start(String user, Consumer<Meter> steps) {
+    return CompletableFuture.runAsync(() -> run(user, true, steps), Thread::startVirtualThread);
+  }
+
+  private Consumer<Meter> taking(long millis) {
+    return meter -> {
+      for (long i = 0; i < millis; i++) {
+        nanos.addAndGet(MILLISECOND);
+        meter.checkTime();
+      }
+    };
+  }
+
+  /** Starts a script that takes no time once it has its seat, and ends only when it is killed. */
+  private CompletableFuture<Void> startEndless(String user) {
+    CompletableFuture<Boolean> hasSeat = new CompletableFuture<>();
+    CompletableFuture<Void> endless =
+        start(
+            user,
+            meter -> {
+              taking(21).accept(meter);
+              hasSeat.complete(true);
+              while (true) {
+                scheduler.endSlice(new Caller(Bytes.utf8(user), 1));
+                ((RunMeter) meter).startSlice();
+                meter.checkTime();
+              }
+            });
+    hasSeat.join();
+    return endless;
+  }
+
+  private void kill(String user, CompletableFuture<Void> endless) {
+    assertTrue(scheduler.kill(Bytes.utf8(user)));
+    assertThatThrownBy(endless::join).hasMessageContaining("SCRIPT KILL");
+  }
+
+  @Test
+  void aQuickScriptRunsOnceOnTheThreadOfItsCaller() {
+    run("a", true, taking(0));
+
+    assertEquals(List.of("caller"), threads);
+  }
+
+  @Test
+  void aSlowScriptStartsOverOnAScriptThreadAndBeginsThereUntilItIsQuickAgain() {
+    run("a", true, taking(5));
+    run("a", true, taking(0));
+    run("a", true, taking(0));
+
+    assertEquals(List.of("caller", "script", "script", "caller"), threads);
+  }
+
+  @Test
+  void aRunEndsAtTheTimeLimitAndGivesUpItsSeat() {
+    assertThatThrownBy(() -> run("a", true, taking(201))).hasMessageContaining("more than 200 ms");
+
+    run("a", false, taking(199));
+  }
+
+  @Test
+  void aScriptMayUseTwoThirdsOfTheMemory() {
+    run("a", true, meter -> meter.checkMemory(32 << 20));
+
+    assertThatThrownBy(() -> run("a", true, meter -> meter.checkMemory((32 << 20) + 1)))
+        .hasMessageContaining("more than 33554432 bytes");
+  }
+
+  @Test
+  void anEndlessScriptHoldsUpNeitherShortScriptsNorOtherUsersLongOnes() {
+    CompletableFuture<Void> endless = startEndless("careless");
+
+    run("careless", false, _ -> {});
+    run("shop", false, meter -> meter.checkMemory(10 << 20));
+    assertFalse(scheduler.kill(Bytes.utf8("shop")));
+
+    kill("careless", endless);
+  }
+
+  @Test
+  void twoUsersLongScriptsShareACoreAndNeitherIsChargedForTheOthersTime() {
+    CompletableFuture<Boolean> isSecondLong = new CompletableFuture<>();
+    CompletableFuture<Void> first =
+        start(
+            "a",
+            meter -> {
+              taking(21).accept(meter);
+              while (!isSecondLong.isDone()) {
+                scheduler.endSlice(new Caller(Bytes.utf8("a"), 1));
+                ((RunMeter) meter).startSlice();
+              }
+              taking(170).accept(meter);
+            });
+    await().until(() -> threads.size() == 3);
+
+    run(
+        "b",
+        false,
+        meter -> {
+          taking(21).accept(meter);
+          isSecondLong.complete(true);
+          taking(170).accept(meter);
+        });
+
+    first.join();
+  }
+
+  @Test
+  void aUsersSecondLongScriptIsToldToRetryIfItMayNotWait() {
+    CompletableFuture<Void> endless = startEndless("a");
+
+    assertThatThrownBy(() -> run("a", false, taking(30)))
+        .isInstanceOfSatisfying(
+            ScriptAbortedException.class,
+            e -> assertEquals(ScriptAbortedException.Kind.BUSY, e.kind()));
+
+    kill("a", endless);
+    run("a", false, taking(30));
+  }
+}
