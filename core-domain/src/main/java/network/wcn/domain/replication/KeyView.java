@@ -20,15 +20,22 @@ import network.wcn.domain.record.StoredRecord;
  * @param named one for each of {@link KeySelection#named}, dead or alive. Only live ones have a
  *     payload
  * @param leading the first live fields
- * @param extensionsHash covers the fields that were passed because only their expiration is live.
- *     Another replica may have their values
+ * @param skippedHash covers the fields that the scan has skipped although they may be live
+ *     elsewhere: those of which this replica has only the expiration, and those that {@linkplain
+ *     #JUST_EXPIRED_SECONDS have just expired}. It is 0 if there are none
  */
 public record KeyView(
     Optional<StoredRecord> header,
     List<Optional<StoredRecord>> named,
     List<MapEntry> leading,
     End end,
-    long extensionsHash) {
+    long skippedHash) {
+  /**
+   * A record that has expired so recently can still be live for a replica whose clock is behind, or
+   * for a pending update. No update stays pending for longer, because its coordinator times out.
+   */
+  public static final long JUST_EXPIRED_SECONDS = 10;
+
   /** Why the scan for leading fields has ended. */
   public enum End {
     /** It has found as many as were wanted, which may be none. */
@@ -66,7 +73,7 @@ public record KeyView(
         named.stream().map(record -> record.map(KeyView::digestOf)).toList(),
         selection.probes() ? leading : leading.stream().map(KeyView::digestOf).toList(),
         end,
-        extensionsHash);
+        skippedHash);
   }
 
   private static StoredRecord digestOf(StoredRecord record) {
@@ -85,9 +92,7 @@ public record KeyView(
 
   /** Returns whether the scan has the same result in {@code other}. */
   public boolean hasLeadingOf(KeyView other) {
-    return leading.equals(other.leading)
-        && end == other.end
-        && extensionsHash == other.extensionsHash;
+    return leading.equals(other.leading) && end == other.end && skippedHash == other.skippedHash;
   }
 
   /** Returns whether this view has all that {@code selection} needs. */

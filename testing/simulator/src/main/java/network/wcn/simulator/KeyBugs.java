@@ -38,7 +38,7 @@ final class KeyBugs {
               "KeyDecision",
               "Math.max(base, floor.micros())",
               "base"),
-          bug("aRangeWriteIsNeverSwept", 51, "MapSweep", "!sweep.version.isNone()", "false"));
+          bug("aRangeWriteIsNeverSwept", 162, "MapSweep", "!sweep.version.isNone()", "false"));
 
   private KeyBugs() {}
 

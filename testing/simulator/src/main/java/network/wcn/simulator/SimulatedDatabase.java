@@ -53,6 +53,11 @@ import network.wcn.domain.verified.SignatureCheck;
 final class SimulatedDatabase {
   private static final PageLimits SMALL_PAGES = new PageLimits(4, 1 << 16);
 
+  /**
+   * An atomic read of the largest map has time for a few pages only, and in reality needs no more.
+   */
+  private static final PageLimits PAGES_OF_KEYS = new PageLimits(48, 1 << 16);
+
   private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
@@ -88,7 +93,7 @@ final class SimulatedDatabase {
     StorageReads reads =
         new StorageReads(
             store,
-            SMALL_PAGES,
+            world.kind == World.Kind.KEYS ? PAGES_OF_KEYS : SMALL_PAGES,
             () -> replica.unreadable(),
             () -> false,
             this::origin,

@@ -167,7 +167,7 @@ final class KeyCodec {
     out.list(view.named(), (to, record) -> to.option(record, KeyCodec::writeStored));
     out.list(view.leading(), KeyCodec::writeEntry);
     out.variant(ENDS.indexOf(view.end()));
-    out.u64(view.extensionsHash());
+    out.u64(view.skippedHash());
   }
 
   static KeyView readView(PostcardReader in) {

@@ -36,7 +36,7 @@ final class KeyViewReader implements FieldVisitor {
   private MapHeader ofMap = MapHeader.NONE;
   private int deadFieldsLeft;
   private long sizeBytes;
-  private long extensionsHash;
+  private long skippedHash;
   private KeyView.End end = KeyView.End.ENOUGH;
 
   /**
@@ -83,7 +83,7 @@ final class KeyViewReader implements FieldVisitor {
             named,
             leading,
             end,
-            extensionsHash);
+            skippedHash);
     return Optional.of(view).filter(_ -> Math.max(sizeBytes, view.sizeBytes()) <= maxBytes);
   }
 
@@ -102,8 +102,8 @@ final class KeyViewReader implements FieldVisitor {
   @Override
   public boolean visit(Bytes field, RecordHeader header, int size, Supplier<Bytes> payload) {
     if (header.kind() != PayloadKind.VALUE || !ofMap.isFieldLive(header.expiration(), unixMillis)) {
-      if (header.mayExtendValue(unixSeconds)) {
-        extensionsHash +=
+      if (header.mayExtendValue(unixSeconds) || wasJustLive(header)) {
+        skippedHash +=
             Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()) ^ header.version().micros();
       }
       end = --deadFieldsLeft < 0 ? KeyView.End.GAVE_UP : end;
@@ -117,5 +117,11 @@ final class KeyViewReader implements FieldVisitor {
       end = KeyView.End.ENOUGH;
     }
     return end == KeyView.End.END_OF_MAP;
+  }
+
+  private boolean wasJustLive(RecordHeader header) {
+    long earlierMillis = (unixSeconds - KeyView.JUST_EXPIRED_SECONDS) * 1_000;
+    return header.kind() == PayloadKind.VALUE
+        && ofMap.isFieldLive(header.expiration(), earlierMillis);
   }
 }

@@ -47,9 +47,6 @@ final class KeyReadCoordination extends Coordination {
   /** The backoff of ballots derives from the hedge delay, which a read of all replicas lacks. */
   private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(20);
 
-  /** No update stays pending for this long, because its coordinator times out first. */
-  private static final long PENDING_SECONDS = 10;
-
   /** {@code digest} is what replies are compared by. */
   private record Reply(OfKey metadata, KeyView digest, boolean hasValues) {}
 
@@ -200,6 +197,9 @@ final class KeyReadCoordination extends Coordination {
   }
 
   private static boolean hasJustExpired(KeyView view, long nowUnixMillis) {
+    if (view.skippedHash() != 0) {
+      return true;
+    }
     Stream<Expiration> ofNamed =
         Stream.concat(view.header().stream(), view.named().stream().flatMap(Optional::stream))
             .map(record -> record.header().expiration());
@@ -208,7 +208,7 @@ final class KeyReadCoordination extends Coordination {
     return Stream.of(ofNamed, ofLeading, Stream.of(MapHeader.of(view.header()).expiration()))
         .flatMap(Function.identity())
         .mapToLong(expiration -> nowUnixMillis - expiration.unixMillis())
-        .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < PENDING_SECONDS * 1_000);
+        .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < KeyView.JUST_EXPIRED_SECONDS * 1_000);
   }
 
   private void proceedWithoutAnswer() {

@@ -145,6 +145,33 @@ class KeyCoordinationTest {
     assertEquals("", content());
   }
 
+  /** Makes A expire in the middle of the current second, and lets some replicas be past that. */
+  private void storeExpiringField(List<Integer> holders, List<Integer> past) {
+    Expiration soon = Expiration.ofUnixMillis(NOW * 1_000 + 500);
+    StoredRecord record = StoredRecord.value(B, soon, new RecordVersion(NOW * 1_000_000 - 1));
+    holders.forEach(replica -> replicas.store(KEY.field(A), record, replica));
+    past.forEach(replica -> replicas.clocksAheadMillis.put(replica, 600));
+  }
+
+  @Test
+  void aReplicaThatLacksAFieldDoesNotAgreeWithThoseAtWhichItHasExpired() {
+    storeExpiringField(List.of(1, 2, 3, 4), List.of(1, 2));
+
+    KeyDraft draft = read(EVERYTHING);
+
+    assertEquals(draft.nowUnixMillis() < NOW * 1_000 + 500, draft.map().exists());
+  }
+
+  @Test
+  void aReadThatFindsAFieldExpiredDecidesAPendingUpdateOfItsTtl() {
+    storeExpiringField(List.of(0, 1, 2, 3, 4), List.of());
+    Operation extension = update(1, map -> map.field(A).set(B, LATER));
+    interrupt(extension, ReplicaRequest.CommitKey.class);
+    storeExpiringField(List.of(), List.of(0, 1, 2, 3, 4));
+
+    assertEquals("a=b", content());
+  }
+
   private static Operation create(String value) {
     return new Operation.Conditional(
         new Operation.Set(

@@ -59,6 +59,7 @@ import network.wcn.domain.replication.reads.StorageReads;
 final class VotingReplicas implements RepairBudget {
   static final long NOW = 1_800_000_000;
 
+  final Map<Integer, Integer> clocksAheadMillis = new HashMap<>();
   final List<NavigableMap<RecordKey, StoredRecord>> stores =
       Stream.<NavigableMap<RecordKey, StoredRecord>>generate(
               () -> new TreeMap<>(RecordOrder.INSTANCE))
@@ -141,8 +142,9 @@ final class VotingReplicas implements RepairBudget {
     if (isEarlier && request.isExtension()) {
       return ReplicaMessages.NOT_UNDERSTOOD;
     }
+    long clockMillis = NOW * 1_000 + clocksAheadMillis.getOrDefault(replica, 0);
     ReplicaHandler handler = new ReplicaHandler(readsOf(replica), readsOf(replica).missing());
-    return switch (handler.handle(request, NOW * 1_000)) {
+    return switch (handler.handle(request, clockMillis)) {
       case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
           StorageResponse.of(LocalDecision.DECLINED);
       case ReplicaStep.CommitGuarded(_, var write) ->
@@ -152,7 +154,7 @@ final class VotingReplicas implements RepairBudget {
       case ReplicaStep.ReadStore(var read, var reads) when isEarlier ->
           reads.answer(read.operation(), Optional.empty(), NOW);
       case ReplicaStep.Read read ->
-          read.answer(handler.reads().records(), () -> false, NOW * 1_000);
+          read.answer(handler.reads().records(), () -> false, clockMillis);
       case ReplicaStep.ScanKeys scan -> scan.answer(KeyScan.Records.of(store));
       case ReplicaStep.Respond(var response) -> response;
       case ReplicaStep.Reject(var refusal) -> StorageResponse.of(refusal);
