@@ -127,4 +127,17 @@ class ScriptFairnessTest {
         .endsWith("*[:1 :0 :5]");
     assertEquals("$1", client.call("GET other"));
   }
+
+  @Test
+  void aScriptThatStartsOverWritesOnceInANetworkWithoutAtomicKeys() throws IOException {
+    try (TestGateway legacy = TestGateway.withoutAtomicKeys(Map.of());
+        RespClient user = legacy.connect()) {
+      for (String call : List.of("'incr', KEYS[1]", "'hincrby', KEYS[1], 'f', 1")) {
+        String script = RespClient.word("local n = redis.call(" + call + ") " + SLOW + "return n");
+
+        assertThat(user.pipeline(List.of("EVAL " + script + " 1 k", "DEL k")))
+            .containsExactly(":1", ":1");
+      }
+    }
+  }
 }

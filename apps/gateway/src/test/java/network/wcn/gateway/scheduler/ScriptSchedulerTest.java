@@ -128,31 +128,22 @@ class ScriptSchedulerTest {
   }
 
   @Test
-  void twoUsersLongScriptsShareACoreAndNeitherIsChargedForTheOthersTime() {
-    CompletableFuture<Boolean> isSecondLong = new CompletableFuture<>();
-    CompletableFuture<Void> first =
-        start(
-            "a",
-            meter -> {
-              taking(21).accept(meter);
-              while (!isSecondLong.isDone()) {
-                scheduler.endSlice(new Caller(Bytes.utf8("a"), 1));
-                ((RunMeter) meter).startSlice();
-              }
-              taking(170).accept(meter);
-            });
-    await().until(() -> threads.size() == 3);
+  void aLongScriptPausesForOthersAndIsNotChargedForTheirTime() {
+    CompletableFuture<Boolean> hasOtherRun = new CompletableFuture<>();
+    Consumer<Meter> ofOther = taking(19).andThen(_ -> hasOtherRun.complete(true));
 
     run(
-        "b",
-        false,
+        "a",
+        true,
         meter -> {
           taking(21).accept(meter);
-          isSecondLong.complete(true);
-          taking(170).accept(meter);
+          for (String user : List.of("b", "c")) {
+            Thread other = Thread.startVirtualThread(() -> run(user, true, ofOther));
+            await().until(() -> other.getState() == Thread.State.WAITING);
+          }
+          taking(178).accept(meter);
+          assertTrue(hasOtherRun.isDone());
         });
-
-    first.join();
   }
 
   @Test
