@@ -150,10 +150,9 @@ class PorcupineIT {
       await("no " + node).atMost(TIMEOUT).until(() -> Devnet.page(port, "/ping").isPresent());
       awaitOperations(history);
       awaitOperations(history);
-      // The node is a child of faketime.
-      List<ProcessHandle> children = faked.handle().children().toList();
-      children.forEach(ProcessHandle::destroyForcibly);
-      children.forEach(child -> child.onExit().join());
+      // The node is a child of faketime, which removes its semaphore only if it exits by itself.
+      faked.handle().children().forEach(ProcessHandle::destroyForcibly);
+      faked.handle().onExit().join();
     }
     network.devnet().start(node);
   }
