@@ -168,6 +168,11 @@ public final class RedisConnection implements AutoCloseable {
     return new CommandException(address + " answered: " + error);
   }
 
+  /** {@code problem} is a sentence without its subject, which is the server. */
+  CommandException refusal(String problem) {
+    return new CommandException(address + " " + problem);
+  }
+
   private CommandException notRedis() {
     return new CommandException(
         address + " does not answer like Redis; check the port, and use rediss:// for TLS");

@@ -8,17 +8,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 
-/** Reads a running Redis or Valkey with {@code SCAN}, and changes nothing there. */
+/**
+ * Reads a running Redis or Valkey with {@code SCAN}, and changes nothing there. It asks for little
+ * data at a time, because Redis counts unsent replies towards {@code maxmemory}, and would evict
+ * keys to make room for them.
+ */
 public final class RedisSource implements Source {
   private static final int PAGE_SIZE = 256;
   private static final int DEFAULT_DATABASES = 16;
-  private static final Pattern KEY_COUNT = Pattern.compile("(?m)^db(\\d+):keys=(\\d+)");
+  private static final int MAX_REQUESTED_BYTES = 256 << 10;
   private static final Bytes FIRST_CURSOR = Bytes.utf8("0");
 
   // What the TTL commands return instead of a time.
@@ -33,6 +35,9 @@ public final class RedisSource implements Source {
   private final boolean hasFieldTtls;
   private long keyCount;
   private long keysRead;
+
+  /** A string that has not been read yet. */
+  private record Listed(Item.Name name, long sizeBytes) {}
 
   /** Takes two connections to one server: the second is used while the first reads a hash. */
   public RedisSource(
@@ -56,7 +61,9 @@ public final class RedisSource implements Source {
 
   @Override
   public void read(Consumer<Item> consumer) {
-    Map<Integer, Long> counts = keyCounts();
+    ServerInfo info = ServerInfo.of(values, "default");
+    requireAllData(info);
+    Map<Integer, Long> counts = info.keyCounts();
     Set<Integer> databases = new TreeSet<>(counts.keySet());
     // INFO may be forbidden, and that of a gateway is only an estimate.
     IntStream.range(0, DEFAULT_DATABASES).forEach(databases::add);
@@ -71,6 +78,12 @@ public final class RedisSource implements Source {
         readDatabase(database, consumer);
       }
     }
+    long evicted =
+        ServerInfo.of(values, "stats").number("evicted_keys") - info.number("evicted_keys");
+    if (evicted > 0) {
+      report.warn(
+          "the server is short of memory, and evicted " + evicted + " keys during the copy");
+    }
   }
 
   private Reply select(int database) {
@@ -78,17 +91,30 @@ public final class RedisSource implements Source {
     return first instanceof Reply.Failure ? first : fieldTtls.call("SELECT", database);
   }
 
-  private Map<Integer, Long> keyCounts() {
-    String info = values.call("INFO") instanceof Reply.Bulk(Bytes text) ? text.toUtf8() : "";
-    if (info.contains("cluster_enabled:1")) {
+  /** Refuses a server that would answer as if it had fewer keys than it should. */
+  private void requireAllData(ServerInfo info) {
+    if (info.isEmpty()) {
+      if (onlyDatabase.isEmpty()
+          && select(0) instanceof Reply.Failure(String text)
+          && text.startsWith("NOPERM")) {
+        throw values.refusal(
+            "lets this user run neither INFO nor SELECT, so databases other than 0 cannot be read. Allow both, or add /0 to the URL");
+      }
+      report.warn(
+          "the server does not answer INFO, so a replica that lacks data cannot be recognized");
+    } else if (info.has("redis_mode", "sentinel") || info.has("server_mode", "sentinel")) {
+      throw values.refusal("is a Sentinel; copy from the primary that it monitors");
+    } else if (info.has("loading", "1")) {
+      throw values.refusal("is still loading its data; try again later");
+    } else if (info.has("master_sync_in_progress", "1")
+        || info.has("master_link_down_since_seconds", "-1")) {
+      throw values.refusal(
+          "is a replica that has not synchronized with its primary; wait, or copy from the primary");
+    } else if (info.has("master_link_status", "down")) {
+      report.warn("this replica has lost its primary, so it may lack recent writes");
+    } else if (info.has("cluster_enabled", "1")) {
       report.warn("this server is one shard of a cluster; copy from each of its primaries");
     }
-    return KEY_COUNT
-        .matcher(info)
-        .results()
-        .collect(
-            Collectors.toMap(
-                line -> Integer.valueOf(line.group(1)), line -> Long.valueOf(line.group(2))));
   }
 
   private void readDatabase(int database, Consumer<Item> consumer) {
@@ -113,64 +139,135 @@ public final class RedisSource implements Source {
 
   private void readKeys(List<Item.Name> names, Consumer<Item> consumer) {
     for (Item.Name name : names) {
-      values.send("GET", name.key());
       values.send("TYPE", name.key());
-      values.send(hasExpireTime ? "PEXPIRETIME" : "PTTL", name.key());
+      values.send("STRLEN", name.key());
     }
-    long origin = hasExpireTime ? 0 : System.currentTimeMillis();
-    Map<Item.Name, Optional<Long>> hashes = new LinkedHashMap<>();
+    List<Listed> strings = new ArrayList<>();
+    List<Item.Name> hashes = new ArrayList<>();
+    for (Item.Name name : names) {
+      Reply type = values.read();
+      // A string of unknown size is read alone.
+      long size = values.read() instanceof Reply.Int(long length) ? length : MAX_REQUESTED_BYTES;
+      switch (type) {
+        case Reply.Status(String word) when word.equals("none") ->
+            report.expired(name, Optional.empty());
+        case Reply.Status(String word) when word.equals("hash") -> hashes.add(name);
+        case Reply.Status(String word) when !word.equals("string") ->
+            report.skipped(name, Optional.empty(), "the type " + word + " is not supported");
+        case Reply.Status _ when size <= Item.MAX_BYTES -> strings.add(new Listed(name, size));
+        case Reply.Status _ -> skip(name, RedisConnection.TOO_LARGE);
+        default -> skip(name, type);
+      }
+    }
+    readStrings(strings, consumer);
+    readHashes(hashes, consumer);
+  }
+
+  private void skip(Item.Name name, Reply reply) {
+    report.skipped(
+        name,
+        Optional.empty(),
+        reply instanceof Reply.Failure(String text) ? text : "unexpected reply");
+  }
+
+  private void readStrings(List<Listed> strings, Consumer<Item> consumer) {
+    List<Item.Name> batch = new ArrayList<>();
+    long batchBytes = 0;
+    for (Listed string : strings) {
+      if (batchBytes + string.sizeBytes > MAX_REQUESTED_BYTES) {
+        readValues(batch, consumer);
+        batch.clear();
+        batchBytes = 0;
+      }
+      batch.add(string.name);
+      batchBytes += string.sizeBytes;
+    }
+    readValues(batch, consumer);
+  }
+
+  private void readValues(List<Item.Name> names, Consumer<Item> consumer) {
+    for (Item.Name name : names) {
+      values.send("GET", name.key());
+      askForTtl(name);
+    }
+    long askedMillis = System.currentTimeMillis();
     for (Item.Name name : names) {
       Reply value = values.read();
-      Reply type = values.read();
-      if (type instanceof Reply.Failure(String text)) {
-        Reply _ = values.read();
-        report.skipped(name, Optional.empty(), text);
-        continue;
-      }
       long time = values.read(Reply.Int.class).value();
-      Optional<Long> expiry = time == NO_TTL ? Optional.empty() : Optional.of(origin + time);
       if (time == MISSING || value instanceof Reply.Nil) {
         report.expired(name, Optional.empty());
       } else if (value instanceof Reply.Bulk(Bytes bytes)) {
-        consumer.accept(Item.ofString(name, bytes, expiry));
-      } else if (type.equals(new Reply.Status("hash"))) {
-        hashes.put(name, expiry);
+        consumer.accept(Item.ofString(name, bytes, expiryOf(time, askedMillis)));
       } else {
-        report.skipped(name, Optional.empty(), whySkipped(type, value));
+        skip(name, value);
       }
     }
-    hashes.forEach((name, expiry) -> readHash(name, expiry, consumer));
   }
 
-  private static String whySkipped(Reply type, Reply value) {
-    if (type instanceof Reply.Status(String word) && !word.equals("string")) {
-      return "the type " + word + " is not supported";
-    }
-    return value instanceof Reply.Failure(String text) ? text : "unexpected reply";
+  private void askForTtl(Item.Name name) {
+    values.send(hasExpireTime ? "PEXPIRETIME" : "PTTL", name.key());
   }
 
+  private Optional<Long> expiryOf(long time, long askedMillis) {
+    return time == NO_TTL
+        ? Optional.empty()
+        : Optional.of(hasExpireTime ? time : askedMillis + time);
+  }
+
+  private void readHashes(List<Item.Name> names, Consumer<Item> consumer) {
+    names.forEach(this::askForTtl);
+    long askedMillis = System.currentTimeMillis();
+    Map<Item.Name, Long> times = new LinkedHashMap<>();
+    names.forEach(name -> times.put(name, values.read(Reply.Int.class).value()));
+    times.forEach((name, time) -> {
+      if (time == MISSING) {
+        report.expired(name, Optional.empty());
+      } else {
+        readHash(name, expiryOf(time, askedMillis), consumer);
+      }
+    });
+  }
+
+  /**
+   * The sizes of its fields are unknown, so pages begin small and grow while the fields are small.
+   */
   private void readHash(Item.Name name, Optional<Long> expiry, Consumer<Item> consumer) {
     Bytes cursor = FIRST_CURSOR;
+    int count = 1;
     do {
-      values.send("HSCAN", name.key(), cursor, "COUNT", PAGE_SIZE);
+      values.send("HSCAN", name.key(), cursor, "COUNT", count);
       cursor = readCursor();
-      List<Item> held = new ArrayList<>();
-      long heldBytes = 0;
-      for (long left = values.read(Reply.Int.class).value() / 2; left > 0; left--) {
-        Optional<Bytes> field = Optional.of(values.read(Reply.Bulk.class).value());
-        if (values.read() instanceof Reply.Bulk(Bytes value)) {
-          held.add(new Item(name, field, value, expiry, Optional.empty()));
-          heldBytes += held.getLast().sizeBytes();
-        } else {
-          report.skipped(name, field, RedisConnection.TOO_LARGE.text());
-        }
-        if (left == 1 || heldBytes > Item.MAX_BYTES) {
-          (hasFieldTtls ? withFieldTtls(held) : held).forEach(consumer);
-          held.clear();
-          heldBytes = 0;
-        }
-      }
+      long pageBytes = readFields(name, expiry, consumer);
+      count =
+          Math.clamp(
+              (long) count * MAX_REQUESTED_BYTES / Math.max(1, pageBytes),
+              1,
+              Math.min(4 * count, PAGE_SIZE));
     } while (!cursor.equals(FIRST_CURSOR));
+  }
+
+  /** Reads one page, and returns its size. */
+  private long readFields(Item.Name name, Optional<Long> expiry, Consumer<Item> consumer) {
+    List<Item> held = new ArrayList<>();
+    long heldBytes = 0;
+    long pageBytes = 0;
+    for (long left = values.read(Reply.Int.class).value() / 2; left > 0; left--) {
+      Optional<Bytes> field = Optional.of(values.read(Reply.Bulk.class).value());
+      if (values.read() instanceof Reply.Bulk(Bytes value)) {
+        held.add(new Item(name, field, value, expiry, Optional.empty()));
+        heldBytes += held.getLast().sizeBytes();
+      } else {
+        report.skipped(name, field, RedisConnection.TOO_LARGE.text());
+        pageBytes += Item.MAX_BYTES;
+      }
+      if (left == 1 || heldBytes > Item.MAX_BYTES) {
+        (hasFieldTtls ? withFieldTtls(held) : held).forEach(consumer);
+        held.clear();
+        pageBytes += heldBytes;
+        heldBytes = 0;
+      }
+    }
+    return pageBytes;
   }
 
   private List<Item> withFieldTtls(List<Item> fields) {

@@ -2,9 +2,11 @@ package network.wcn.gateway.copy;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -15,6 +17,9 @@ import network.wcn.gateway.resp.Reply;
 public final class RedisTarget implements Target {
   /** Other errors, such as OOM, READONLY and MOVED, would recur for most keys. */
   private static final List<String> ERRORS_OF_ONE_KEY = List.of("ERR ", "WRONGTYPE ", "NOPERM ");
+
+  /** An upper estimate of what Redis needs for a key or field beside its bytes. */
+  private static final int ITEM_OVERHEAD_BYTES = 128;
 
   private final RedisConnection server;
   private final CopyReport report;
@@ -37,7 +42,60 @@ public final class RedisTarget implements Target {
         report.skipped(item.name(), item.field(), "a field with a TTL needs Redis 7.4 or Valkey 9");
       }
     }
-    pipeline(writable, Item::name, this::send, this::receive);
+    List<Item> harmless = withoutOtherTypes(writable);
+    ServerInfo memory = ServerInfo.of(server, "memory");
+    if (memory.isEmpty()) {
+      report.warn("the server does not answer INFO, so keys that it evicts cannot be noticed");
+    }
+    if (memory.number("maxmemory") == 0 || memory.has("maxmemory_policy", "noeviction")) {
+      pipeline(harmless, Item::name, this::send, this::receive);
+    } else {
+      writeWithoutEviction(harmless, memory);
+    }
+  }
+
+  /** Leaves out the strings that would replace a key of another type, as {@code SET} does. */
+  private List<Item> withoutOtherTypes(List<Item> items) {
+    Set<Item.Name> taken = new HashSet<>();
+    pipeline(
+        items.stream().filter(item -> item.field().isEmpty()).map(Item::name).toList(),
+        name -> name,
+        name -> server.send("TYPE", name.key()),
+        name -> {
+          if (!(server.read() instanceof Reply.Status(String type))) {
+            report.warn(
+                "the server does not answer TYPE, so a string may replace a key of another type");
+          } else if (!type.equals("none") && !type.equals("string")) {
+            taken.add(name);
+            report.skipped(
+                name, Optional.empty(), "WRONGTYPE the server has a " + type + " of this name");
+          }
+        });
+    return items.stream()
+        .filter(item -> item.field().isPresent() || !taken.contains(item.name()))
+        .toList();
+  }
+
+  /** A server that evicts keys answers OK to every write, even if it drops others to make room. */
+  private void writeWithoutEviction(List<Item> items, ServerInfo memory) {
+    long neededBytes =
+        items.stream().mapToLong(item -> item.sizeBytes() + ITEM_OVERHEAD_BYTES).sum();
+    // Its allocator rounds sizes up by as much as a quarter.
+    long usedBytes = memory.number("used_memory") - memory.number("mem_not_counted_for_evict");
+    if (usedBytes + neededBytes + neededBytes / 4 > memory.number("maxmemory")) {
+      throw server.refusal(
+          "would have to evict keys to store more, so the copy is incomplete; raise its maxmemory");
+    }
+    long evictedBefore = evictedKeys();
+    pipeline(items, Item::name, this::send, this::receive);
+    if (evictedKeys() > evictedBefore) {
+      throw server.refusal(
+          "has evicted keys during the copy, so the copy is incomplete; raise its maxmemory");
+    }
+  }
+
+  private long evictedKeys() {
+    return ServerInfo.of(server, "stats").number("evicted_keys");
   }
 
   private void send(Item item) {
