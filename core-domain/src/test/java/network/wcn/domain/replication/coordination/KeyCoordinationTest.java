@@ -283,6 +283,28 @@ class KeyCoordinationTest {
   }
 
   @Test
+  void aReadWithoutABallotShowsNoHalfOfAnUpdateThatFreedDisksTakeMeanwhile() {
+    replicas.store(KEY.field(A), plain("1"), 0, 1, 2);
+    replicas.store(KEY.field(B), plain("1"), 2, 3, 4);
+    fill(DiskBudget.Level.NO_WRITES, 0, 1, 2, 3, 4);
+    RecordKey single = Wanted.NOTHING.selectionOf(KEY).single();
+    StoredRecord updated = StoredRecord.value(B, LATER, new RecordVersion(NOW * 1_000_000));
+    replicas.isLost =
+        ask -> {
+          if (ask.request() instanceof ReplicaRequest.Read(Operation.HScan _, _)) {
+            List.of(single, KEY.field(A))
+                .forEach(key -> replicas.store(key, updated, 0, 1, 2, 3, 4));
+          }
+          return false;
+        };
+
+    KeyDraft draft = read(EVERYTHING);
+
+    assertEquals(Optional.of(B), draft.map().field(A).value());
+    assertEquals(Optional.of(B), draft.single().value());
+  }
+
+  @Test
   void overItsQuotaAClientMayChangeAMapOnlyWithoutGrowth() {
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
     Refusal overQuota = Refusal.invalid("over the quota");
