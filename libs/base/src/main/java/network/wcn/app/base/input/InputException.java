@@ -2,7 +2,10 @@ package network.wcn.app.base.input;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import network.wcn.domain.identity.StrayKeys;
 
@@ -38,6 +41,9 @@ public final class InputException extends RuntimeException {
     return switch (failure) {
       case NoSuchFileException missing -> "there is no " + missing.getFile();
       case AccessDeniedException denied -> "no permission for " + denied.getFile();
+      case FileAlreadyExistsException taken -> taken.getFile() + " exists already";
+      case DirectoryNotEmptyException full -> full.getFile() + " is not empty";
+      case NotDirectoryException other -> other.getFile() + " is not a directory";
       default -> String.valueOf(failure.getMessage());
     };
   }
