@@ -104,9 +104,11 @@ final class Interpreter {
       own.current = Optional.of(run);
       return steps.apply(new LuaStack(own, START.state));
     } catch (ChicoryException e) {
-      throw e.getCause() instanceof StackOverflowError
-          ? ScriptAbortedException.nestedTooDeeply()
-          : ScriptAbortedException.limit("the script stopped its interpreter: " + e.getMessage());
+      if (e.getCause() instanceof StackOverflowError) {
+        run.meter().checkStack(Long.MAX_VALUE);
+        throw ScriptAbortedException.nestedTooDeeply();
+      }
+      throw ScriptAbortedException.limit("the script stopped its interpreter: " + e.getMessage());
     } finally {
       own.current = Optional.empty();
       own.memory.trim();
@@ -140,6 +142,7 @@ final class Interpreter {
   /** The strings that a function reads count towards the memory limit until it returns. */
   private long[] callJava(long[] arguments) {
     ScriptRun run = current.orElseThrow();
+    run.meter().checkStack(emptyStack - stackPointer.getValue());
     long before = memory.outsideBytes() - run.writtenBytes();
     try {
       LuaStack lua = new LuaStack(this, (int) arguments[0]);

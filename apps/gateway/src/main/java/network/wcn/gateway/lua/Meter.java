@@ -11,6 +11,11 @@ public interface Meter {
   /** Called before the script's memory grows to a total of {@code bytes}. */
   void checkMemory(long bytes);
 
+  /**
+   * Called before a Java function runs, with the size of Lua's C stack, which shows its nesting.
+   */
+  default void checkStack(long bytes) {}
+
   /** Returns how long the script has run, without its pauses. */
   long elapsedNanos();
 }

@@ -5,6 +5,12 @@ import network.wcn.gateway.lua.ScriptAbortedException;
 
 /** Holds one run of a script to the limits of its lane, and pauses it after each time slice. */
 final class RunMeter implements Meter {
+  /**
+   * Nested Lua calls take far more of Java's stack than of Lua's C stack. A virtual thread's stack
+   * is small, and must not overflow inside a command.
+   */
+  private static final int INLINE_STACK_BYTES = 1 << 10;
+
   private final ScriptScheduler scheduler;
   private final Caller caller;
   private final Lane lane;
@@ -79,5 +85,12 @@ final class RunMeter implements Meter {
     }
     throw new LaneExceededException(
         bytes <= scheduler.maxBytes(Lane.SHORT) ? Lane.SHORT : Lane.LARGE);
+  }
+
+  @Override
+  public void checkStack(long bytes) {
+    if (lane == Lane.INLINE && bytes > INLINE_STACK_BYTES) {
+      throw new LaneExceededException(Lane.SHORT);
+    }
   }
 }

@@ -17,9 +17,12 @@ import network.wcn.domain.Bytes;
 import network.wcn.gateway.lua.Meter;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.lua.ScriptAbortedException;
+import network.wcn.gateway.resp.Reply;
 import network.wcn.port.metrics.Metrics;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The steps of these jobs move the clock themselves, so no result depends on real time. */
 class ScriptSchedulerTest {
@@ -36,12 +39,15 @@ class ScriptSchedulerTest {
     Script.loadInterpreter();
   }
 
+  private static String threadKind() {
+    return Thread.currentThread().getName().startsWith("gateway-script") ? "script" : "caller";
+  }
+
   private void run(String user, boolean mayWait, Consumer<Meter> steps) {
     ScriptJob job = scheduler.newJob(new Caller(Bytes.utf8(user), 1));
     Function<Meter, Boolean> noted =
         meter -> {
-          threads.add(
-              Thread.currentThread().getName().startsWith("gateway-script") ? "script" : "caller");
+          threads.add(threadKind());
           steps.accept(meter);
           return true;
         };
@@ -99,6 +105,26 @@ class ScriptSchedulerTest {
     run("a", true, taking(0));
 
     assertEquals(List.of("caller", "script", "script", "caller"), threads);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, caller", "30, script", "190, script"})
+  void aCommandDeepInsideNestedCallsRunsOnAScriptThread(int depth, String thread) {
+    Script nested =
+        new Script(
+            Bytes.utf8(
+                "local function f(n) if n == 0 then return redis.call('ping') end return select(2, pcall(f, n - 1)) end return f("
+                    + depth
+                    + ")"));
+    Script.Host host = _ -> Reply.of(threadKind());
+    ScriptJob job = scheduler.newJob(new Caller(Bytes.empty(), 1));
+
+    job.execute(
+        () -> true,
+        () ->
+            assertEquals(
+                Reply.of(thread),
+                job.run(nested, meter -> nested.run(List.of(), List.of(), host, meter))));
   }
 
   @Test
