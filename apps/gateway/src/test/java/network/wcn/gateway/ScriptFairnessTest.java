@@ -88,6 +88,22 @@ class ScriptFairnessTest {
   }
 
   @Test
+  void oneKillEndsAScriptThatRunsOnAGuessOfItsKey() {
+    String script = RespClient.word("redis.call('set', KEYS[1], 1) while true do end");
+    var scripts =
+        Stream.of("a", "b")
+            .map(key -> inBackground(List.of("EVAL " + script + " 1 " + key)))
+            .toList();
+    awaitWaiting("long", 1);
+
+    await().until(() -> client.call("SCRIPT KILL").equals("+OK"));
+
+    Object first = CompletableFuture.anyOf(scripts.toArray(CompletableFuture[]::new)).join();
+    assertThat(first.toString()).contains("SCRIPT KILL");
+    killUntil(CompletableFuture.allOf(scripts.toArray(CompletableFuture[]::new)));
+  }
+
+  @Test
   void aScriptThatWouldWaitWithTooMuchMemoryIsToldToRetry() {
     String large = "EVAL " + RespClient.word("local s = ARGV[1] while true do end") + " 1 ";
     var scripts =

@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -34,6 +35,7 @@ public final class Scripts {
     this.scheduler =
         new ScriptScheduler(
             Ticker.system(),
+            () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(),
             options.timeout,
             options.memoryBytes - cacheBytes,
             Runtime.getRuntime().availableProcessors(),

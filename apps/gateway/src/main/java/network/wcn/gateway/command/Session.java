@@ -178,6 +178,11 @@ public final class Session {
     return scripts;
   }
 
+  /** Must be called when the gateway begins to stop, so that waiting scripts get a reply. */
+  public void onGatewayStopping() {
+    scripts.scheduler().stop();
+  }
+
   ScriptJob scriptJob() {
     if (scriptJob.isEmpty()) {
       scriptJob = Optional.of(scripts.scheduler().newJob(new Caller(user, id)));

@@ -116,7 +116,10 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event instanceof TcpListener.Event || event instanceof ChannelInputShutdownEvent) {
+    if (event instanceof TcpListener.Event) {
+      session.onGatewayStopping();
+      end();
+    } else if (event instanceof ChannelInputShutdownEvent) {
       end();
     }
   }

@@ -10,12 +10,12 @@ import com.dylibso.chicory.wasm.types.FunctionType;
 import com.dylibso.chicory.wasm.types.ValType;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import wcn.generated.CompiledLua;
@@ -26,7 +26,7 @@ import wcn.generated.CompiledLua;
  */
 final class Interpreter {
   private static final int MAX_IDLE = 16;
-  private static final Queue<Interpreter> IDLE = new ArrayBlockingQueue<>(MAX_IDLE);
+  private static final Deque<Interpreter> IDLE = new LinkedBlockingDeque<>(MAX_IDLE);
   private static final Snapshot START = new Interpreter().install();
 
   private final Map<String, ExportFunction> exports = new HashMap<>();
@@ -112,7 +112,8 @@ final class Interpreter {
     } finally {
       own.current = Optional.empty();
       own.memory.trim();
-      boolean _ = IDLE.offer(own);
+      // The one that was used last is still in the processor's cache.
+      boolean _ = IDLE.offerFirst(own);
     }
   }
 

@@ -28,6 +28,7 @@ final class LuaMemory implements Memory {
   /** An idle interpreter keeps this much, so that most scripts allocate no array. */
   private static final int KEPT_BYTES = 15 * PAGE_SIZE;
 
+  private static final int USED_RANGE_STEP = 4096;
   private static final int ACCESSES_PER_CHECK = 4096;
 
   /** Copying this many bytes takes about as long as one access. */
@@ -54,6 +55,12 @@ final class LuaMemory implements Memory {
 
   private byte[] lent = {};
   private int size;
+
+  /**
+   * Nothing below has been accessed since the last restore. Most runs use little of the C stack.
+   */
+  private int lowestUsed;
+
   private long outsideBytes;
   private int accessesLeft;
   private Meter meter = UNLIMITED;
@@ -69,9 +76,11 @@ final class LuaMemory implements Memory {
 
   /** Replaces all content with a snapshot, for a run that {@code newMeter} limits. */
   void restore(int[] snapshot, Meter newMeter) {
-    System.arraycopy(snapshot, 0, words, 0, snapshot.length);
+    int first = lowestUsed / Integer.BYTES;
+    System.arraycopy(snapshot, first, words, first, snapshot.length - first);
     Arrays.fill(words, snapshot.length, Math.max(size / Integer.BYTES, snapshot.length), 0);
     size = snapshot.length * Integer.BYTES;
+    lowestUsed = size;
     outsideBytes = 0;
     accessesLeft = ACCESSES_PER_CHECK;
     meter = newMeter;
@@ -82,6 +91,7 @@ final class LuaMemory implements Memory {
     if (size > KEPT_BYTES) {
       words = new int[KEPT_BYTES / Integer.BYTES];
       size = 0;
+      lowestUsed = 0;
     }
     meter = UNLIMITED;
   }
@@ -136,10 +146,17 @@ final class LuaMemory implements Memory {
 
   /** Returns the address if it is valid. */
   private int access(int address, int length) {
+    if (address < lowestUsed || address > size - length) {
+      extendUsedRange(address, length);
+    }
+    return address;
+  }
+
+  private void extendUsedRange(int address, int length) {
     if (address < 0 || address > size - length) {
       throw invalid(address);
     }
-    return address;
+    lowestUsed = address - address % USED_RANGE_STEP;
   }
 
   private int accessRange(int address, int length) {

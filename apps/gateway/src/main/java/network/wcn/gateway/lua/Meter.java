@@ -16,6 +16,6 @@ public interface Meter {
    */
   default void checkStack(long bytes) {}
 
-  /** Returns how long the script has run, without its pauses. */
+  /** Returns how long ago the run began. */
   long elapsedNanos();
 }

@@ -6,6 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,32 @@ public final class Script {
   /** Weak, so that a cached script retains no more memory than its source. */
   private volatile WeakReference<@Nullable Bytes> bytecode = new WeakReference<>(null);
 
-  private volatile boolean wasSlow;
+  private final History history = new History();
+
+  /** What recent runs were like, as hints for scheduling. */
+  public static final class History {
+    /** A busy machine makes single runs look slow. */
+    private static final int SLOW_RUNS_IN_A_ROW = 4;
+
+    private final AtomicInteger slowRuns = new AtomicInteger();
+    private volatile boolean hasTimedOut;
+
+    public boolean wasSlow() {
+      return slowRuns.get() >= SLOW_RUNS_IN_A_ROW;
+    }
+
+    public void addRun(boolean isSlow) {
+      slowRuns.updateAndGet(count -> isSlow ? Math.min(count + 1, SLOW_RUNS_IN_A_ROW) : 0);
+    }
+
+    public boolean hasTimedOut() {
+      return hasTimedOut;
+    }
+
+    public void setTimedOut(boolean isTimedOut) {
+      hasTimedOut = isTimedOut;
+    }
+  }
 
   /** Runs the commands of a script. */
   @FunctionalInterface
@@ -103,13 +129,8 @@ public final class Script {
     return isReadOnly;
   }
 
-  /** Returns what was last given to {@link #setSlow}, as a hint for scheduling. */
-  public boolean wasSlow() {
-    return wasSlow;
-  }
-
-  public void setSlow(boolean isSlow) {
-    wasSlow = isSlow;
+  public History history() {
+    return history;
   }
 
   /**

@@ -1,7 +1,6 @@
 package network.wcn.gateway.scheduler;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -10,7 +9,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import network.wcn.domain.Bytes;
 
 /**
@@ -51,17 +49,15 @@ final class FairTurns {
     return turn;
   }
 
-  /** Returns false, without a turn, if the caller's turn does not come within {@code maxWait}. */
-  boolean tryTake(Caller caller, Duration maxWait) {
+  /** Returns false, without a turn, if {@code giveUp} completes before the caller's turn comes. */
+  boolean tryTake(Caller caller, CompletableFuture<?> giveUp) {
     CompletableFuture<Caller> turn = request(caller);
-    boolean hasCome =
-        turn.thenApply(_ -> true)
-            .completeOnTimeout(false, maxWait.toNanos(), TimeUnit.NANOSECONDS)
-            .join();
-    return hasCome || !withdraw(caller, turn);
+    Object _ = CompletableFuture.anyOf(turn, giveUp).join();
+    return !withdraw(caller, turn);
   }
 
   /** Returns false if it is too late, because the turn has come. */
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private synchronized boolean withdraw(Caller caller, CompletableFuture<Caller> turn) {
     if (turn.isDone()) {
       return false;

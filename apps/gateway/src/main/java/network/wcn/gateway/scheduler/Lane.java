@@ -11,6 +11,12 @@ enum Lane {
   /** Needs several time slices. Each user runs one such script at a time. */
   LONG,
 
+  /**
+   * Is long, and its last long run has reached the time limit. A lane of their own keeps endless
+   * scripts from holding up their user's other long ones.
+   */
+  RUNAWAY,
+
   /** Needs much memory. The gateway runs one such script at a time. */
   LARGE
 }

@@ -15,8 +15,10 @@ final class RunMeter implements Meter {
   private final Caller caller;
   private final Lane lane;
   private final long sliceNanos;
-  private long earlierSlicesNanos;
+  private long startNanos;
+  private long startCpuNanos;
   private long sliceStartNanos;
+  private boolean hasTimedOut;
   private volatile boolean isKilled;
 
   RunMeter(ScriptScheduler scheduler, Caller caller, Lane lane) {
@@ -33,8 +35,23 @@ final class RunMeter implements Meter {
     return caller;
   }
 
-  void startSlice() {
-    sliceStartNanos = scheduler.ticker().nanos();
+  /** Must be called on the thread that runs the script. */
+  void start() {
+    startNanos = scheduler.ticker().nanos();
+    sliceStartNanos = startNanos;
+    startCpuNanos = lane == Lane.INLINE ? 0 : scheduler.threadCpuTime().nanos();
+  }
+
+  boolean hasTimedOut() {
+    return hasTimedOut;
+  }
+
+  boolean isKilled() {
+    return isKilled;
+  }
+
+  static ScriptAbortedException killed() {
+    return ScriptAbortedException.limit("the script was killed by user with SCRIPT KILL");
   }
 
   /** May be called from any thread. */
@@ -44,33 +61,32 @@ final class RunMeter implements Meter {
 
   @Override
   public long elapsedNanos() {
-    return earlierSlicesNanos + scheduler.ticker().nanos() - sliceStartNanos;
+    return scheduler.ticker().nanos() - startNanos;
   }
 
   @Override
   public void checkTime() {
     if (isKilled) {
-      throw ScriptAbortedException.limit("the script was killed by user with SCRIPT KILL");
+      throw killed();
     }
-    long elapsedNanos = elapsedNanos();
-    if (elapsedNanos - earlierSlicesNanos < sliceNanos) {
+    if (scheduler.ticker().nanos() - sliceStartNanos < sliceNanos) {
       return;
     }
     switch (lane) {
       case INLINE -> throw new LaneExceededException(Lane.SHORT);
       case SHORT -> throw new LaneExceededException(Lane.LONG);
-      case LONG, LARGE -> pause(elapsedNanos);
+      case LONG, RUNAWAY, LARGE -> pause();
     }
   }
 
-  private void pause(long elapsedNanos) {
-    if (elapsedNanos >= scheduler.timeout().toNanos()) {
+  private void pause() {
+    if (scheduler.threadCpuTime().nanos() - startCpuNanos >= scheduler.timeout().toNanos()) {
+      hasTimedOut = true;
       throw ScriptAbortedException.limit(
           "the script ran for more than " + scheduler.timeout().toMillis() + " ms");
     }
-    earlierSlicesNanos = elapsedNanos;
     scheduler.endSlice(caller);
-    startSlice();
+    sliceStartNanos = scheduler.ticker().nanos();
   }
 
   @Override

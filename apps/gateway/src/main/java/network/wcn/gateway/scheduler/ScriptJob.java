@@ -16,6 +16,7 @@ public final class ScriptJob {
   private Lane lane = Lane.INLINE;
   private Admission admission = () -> true;
   private boolean isRefused;
+  private boolean isKilled;
 
   /** Whether a run of the current attempt has taken too long for the first lane. */
   private boolean isSlow;
@@ -91,25 +92,43 @@ public final class ScriptJob {
       throw new ScriptAbortedException(
           ScriptAbortedException.Kind.BUSY, "too many long scripts are waiting");
     }
-    if (lane == Lane.INLINE && (script.wasSlow() || !Script.isInterpreterLoaded())) {
+    if (isKilled) {
+      throw RunMeter.killed();
+    }
+    Script.History history = script.history();
+    if (lane == Lane.INLINE && (history.wasSlow() || !Script.isInterpreterLoaded())) {
       throw new LaneExceededException(Lane.SHORT);
     }
+    if (lane == Lane.LONG && history.hasTimedOut()) {
+      throw new LaneExceededException(Lane.RUNAWAY);
+    }
     RunMeter meter = new RunMeter(scheduler, caller, lane);
-    Supplier<T> measured =
-        () -> {
-          Script.loadInterpreter();
-          meter.startSlice();
-          try {
-            return steps.apply(meter);
-          } finally {
-            if (meter.elapsedNanos() >= ScriptScheduler.INLINE_NANOS) {
-              isSlow = true;
-              script.setSlow(true);
-            }
-          }
-        };
+    Supplier<T> measured = () -> measure(steps, meter, history);
     T result = lane == Lane.INLINE ? measured.get() : scheduler.runOnScriptThread(meter, measured);
-    script.setSlow(isSlow);
+    if (!isSlow) {
+      history.addRun(/* isSlow= */ false);
+    }
+    if (lane == Lane.RUNAWAY) {
+      history.setTimedOut(false);
+    }
     return result;
+  }
+
+  private <T> T measure(Function<Meter, T> steps, RunMeter meter, Script.History history) {
+    Script.loadInterpreter();
+    meter.start();
+    try {
+      return steps.apply(meter);
+    } finally {
+      // The command would otherwise run a killed script again, if its key was only guessed.
+      isKilled = meter.isKilled();
+      if (meter.hasTimedOut()) {
+        history.setTimedOut(true);
+      }
+      if (meter.elapsedNanos() >= ScriptScheduler.INLINE_NANOS) {
+        isSlow = true;
+        history.addRun(/* isSlow= */ true);
+      }
+    }
   }
 }

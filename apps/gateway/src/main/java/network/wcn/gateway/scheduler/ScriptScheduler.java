@@ -12,6 +12,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.port.metrics.Metrics;
@@ -48,6 +49,7 @@ public final class ScriptScheduler {
           Thread.ofPlatform().name("gateway-script-", 0).daemon().stackSize(STACK_BYTES).factory());
 
   private final Ticker ticker;
+  private final Ticker threadCpuTime;
   private final Duration timeout;
   private final long memoryBytes;
   private final FairTurns cores;
@@ -55,19 +57,29 @@ public final class ScriptScheduler {
       Map.of(
           Lane.SHORT, new FairTurns(SHORT_SEATS, SHORT_SEATS),
           Lane.LONG, new FairTurns(LONG_SEATS, 1),
+          Lane.RUNAWAY, new FairTurns(1, 1),
           Lane.LARGE, new FairTurns(1, 1));
   private final Map<Lane, Metrics.Counter> admissions = new EnumMap<>(Lane.class);
+  private final Set<CompletableFuture<Boolean>> longWaits = ConcurrentHashMap.newKeySet();
   private final Set<RunMeter> running = ConcurrentHashMap.newKeySet();
+  private volatile boolean isStopping;
 
   /**
    * Makes a scheduler for a machine with {@code coreCount} cores.
    *
-   * @param timeout of one run, without the time for which it waits
+   * @param threadCpuTime of the calling platform thread
+   * @param timeout the CPU time of one run
    * @param memoryBytes two thirds are for one large script, and the rest for all others
    */
   public ScriptScheduler(
-      Ticker ticker, Duration timeout, long memoryBytes, int coreCount, Metrics metrics) {
+      Ticker ticker,
+      Ticker threadCpuTime,
+      Duration timeout,
+      long memoryBytes,
+      int coreCount,
+      Metrics metrics) {
     this.ticker = ticker;
+    this.threadCpuTime = threadCpuTime;
     this.timeout = timeout;
     this.memoryBytes = memoryBytes;
     int scriptCores = Math.clamp(coreCount / 2, 1, MAX_CORES);
@@ -91,8 +103,18 @@ public final class ScriptScheduler {
     return !own.isEmpty();
   }
 
+  /** Tells the scripts that would wait long to retry, from now on, because the gateway stops. */
+  public void stop() {
+    isStopping = true;
+    longWaits.forEach(giveUp -> giveUp.complete(true));
+  }
+
   Ticker ticker() {
     return ticker;
+  }
+
+  Ticker threadCpuTime() {
+    return threadCpuTime;
   }
 
   Duration timeout() {
@@ -102,7 +124,8 @@ public final class ScriptScheduler {
   long maxBytes(Lane lane) {
     return switch (lane) {
       case INLINE -> INLINE_BYTES;
-      case SHORT, LONG -> Math.max(INLINE_BYTES, memoryBytes / 3 / (MAX_CORES + LONG_SEATS));
+      case SHORT, LONG, RUNAWAY ->
+          Math.max(INLINE_BYTES, memoryBytes / 3 / (MAX_CORES + LONG_SEATS + 1));
       case LARGE -> memoryBytes * 2 / 3;
     };
   }
@@ -111,12 +134,25 @@ public final class ScriptScheduler {
   boolean takeSeat(Lane lane, Caller caller, boolean mayWait) {
     if (lane == Lane.SHORT) {
       seatsOf(lane).take(caller);
-    } else if (!seatsOf(lane)
-        .tryTake(caller, timeout.multipliedBy(mayWait ? TIMEOUTS_PER_WAIT : 0))) {
+    } else if (!takeLongSeat(lane, caller, mayWait)) {
       return false;
     }
     Objects.requireNonNull(admissions.get(lane)).increment();
     return true;
+  }
+
+  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
+  private boolean takeLongSeat(Lane lane, Caller caller, boolean mayWait) {
+    CompletableFuture<Boolean> giveUp = new CompletableFuture<>();
+    longWaits.add(giveUp);
+    try {
+      long maxNanos = mayWait && !isStopping ? timeout.toNanos() * TIMEOUTS_PER_WAIT : 0;
+      return seatsOf(lane)
+          .tryTake(caller, giveUp.completeOnTimeout(true, maxNanos, TimeUnit.NANOSECONDS));
+    } finally {
+      longWaits.remove(giveUp);
+      giveUp.complete(false);
+    }
   }
 
   void releaseSeat(Lane lane, Caller caller) {

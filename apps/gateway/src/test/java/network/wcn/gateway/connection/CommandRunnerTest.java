@@ -52,7 +52,7 @@ class CommandRunnerTest {
   void aLargeCommandDoesNotWaitForALargeScript() {
     CommandRunner runner = new CommandRunner(Thread::startVirtualThread, 1 << 20);
     ScriptJob job =
-        new ScriptScheduler(() -> 0, Duration.ofSeconds(1), 1 << 20, 2, Metrics.none())
+        new ScriptScheduler(() -> 0, () -> 0, Duration.ofSeconds(1), 1 << 20, 2, Metrics.none())
             .newJob(new Caller(Bytes.empty(), 1));
     CompletableFuture<Boolean> hasScriptStarted = new CompletableFuture<>();
     CompletableFuture<Boolean> hasCommandRun = new CompletableFuture<>();

@@ -3,11 +3,11 @@ package network.wcn.gateway.scheduler;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +53,8 @@ class FairTurnsTest {
     request(turns, "a1 a2 b3 c4");
 
     assertEquals(List.of("a1", "b3"), served);
-    assertFalse(turns.tryTake(new Caller(Bytes.utf8("d"), 5), Duration.ZERO));
+    assertFalse(
+        turns.tryTake(new Caller(Bytes.utf8("d"), 5), CompletableFuture.completedFuture(true)));
     assertEquals("a1 b3 c4 a2", serveAll(turns));
   }
 }

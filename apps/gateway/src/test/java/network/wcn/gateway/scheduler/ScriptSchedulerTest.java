@@ -29,8 +29,9 @@ class ScriptSchedulerTest {
   private static final long MILLISECOND = 1_000_000;
 
   private final AtomicLong nanos = new AtomicLong();
-  private final ScriptScheduler scheduler =
-      new ScriptScheduler(nanos::get, Duration.ofMillis(200), 48 << 20, 2, Metrics.none());
+  private static final ThreadLocal<AtomicLong> THREAD_NANOS =
+      ThreadLocal.withInitial(AtomicLong::new);
+  private ScriptScheduler scheduler = withTimeout(Duration.ofMillis(200));
   private final Script script = new Script(Bytes.empty());
   private final List<String> threads = new CopyOnWriteArrayList<>();
 
@@ -39,11 +40,20 @@ class ScriptSchedulerTest {
     Script.loadInterpreter();
   }
 
+  private ScriptScheduler withTimeout(Duration timeout) {
+    return new ScriptScheduler(
+        nanos::get, () -> THREAD_NANOS.get().get(), timeout, 48 << 20, 2, Metrics.none());
+  }
+
   private static String threadKind() {
     return Thread.currentThread().getName().startsWith("gateway-script") ? "script" : "caller";
   }
 
   private void run(String user, boolean mayWait, Consumer<Meter> steps) {
+    run(script, user, mayWait, steps);
+  }
+
+  private void run(Script script, String user, boolean mayWait, Consumer<Meter> steps) {
     ScriptJob job = scheduler.newJob(new Caller(Bytes.utf8(user), 1));
     Function<Meter, Boolean> noted =
         meter -> {
@@ -62,6 +72,7 @@ class ScriptSchedulerTest {
     return meter -> {
       for (long i = 0; i < millis; i++) {
         nanos.addAndGet(MILLISECOND);
+        THREAD_NANOS.get().addAndGet(MILLISECOND);
         meter.checkTime();
       }
     };
@@ -78,7 +89,6 @@ class ScriptSchedulerTest {
               hasSeat.complete(true);
               while (true) {
                 scheduler.endSlice(new Caller(Bytes.utf8(user), 1));
-                ((RunMeter) meter).startSlice();
                 meter.checkTime();
               }
             });
@@ -99,12 +109,13 @@ class ScriptSchedulerTest {
   }
 
   @Test
-  void aSlowScriptStartsOverOnAScriptThreadAndBeginsThereUntilItIsQuickAgain() {
+  void aSlowScriptStartsOverOnAScriptThreadAndSoonBeginsThereUntilItIsQuickAgain() {
+    run("a", true, taking(5));
     run("a", true, taking(5));
     run("a", true, taking(0));
     run("a", true, taking(0));
 
-    assertEquals(List.of("caller", "script", "script", "caller"), threads);
+    assertEquals(List.of("caller", "script", "caller", "script", "script", "caller"), threads);
   }
 
   @ParameterizedTest
@@ -183,5 +194,27 @@ class ScriptSchedulerTest {
 
     kill("a", endless);
     run("a", false, taking(30));
+  }
+
+  @Test
+  void aScriptThatHasTimedOutNoLongerHoldsUpItsUsersOtherLongScripts() {
+    assertThatThrownBy(() -> run("a", true, taking(201))).hasMessageContaining("more than 200 ms");
+    CompletableFuture<Void> endless = startEndless("a");
+
+    run(new Script(Bytes.utf8("another")), "a", false, taking(100));
+
+    kill("a", endless);
+  }
+
+  @Test
+  void aWaitingScriptIsToldToRetryWhenTheGatewayStops() {
+    scheduler = withTimeout(Duration.ofHours(1));
+    CompletableFuture<Void> endless = startEndless("a");
+    CompletableFuture<Void> waiting = start("a", taking(30));
+
+    scheduler.stop();
+
+    assertThatThrownBy(waiting::join).hasMessageContaining("too many long scripts are waiting");
+    kill("a", endless);
   }
 }
