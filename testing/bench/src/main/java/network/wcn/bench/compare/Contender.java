@@ -25,6 +25,12 @@ public enum Contender {
   CASSANDRA;
 
   boolean takes(Load load) {
+    if (load.isOnlyForRedis()) {
+      // An endless script makes Valkey refuse all other commands.
+      return this == GATEWAY_1
+          || this == GATEWAY_3
+          || (this == VALKEY && load != Load.READS_BESIDE_SCRIPTS);
+    }
     return switch (this) {
       case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
       case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();

@@ -40,7 +40,9 @@ record GoClientStore(
         load,
         "-duration=" + duration.toMillis() + "ms",
         "-callers=" + load.callers(),
-        "-lock=" + (load == Load.LOCKS_100));
+        "-lock=" + (load == Load.LOCKS_100),
+        "-script=" + (load == Load.SCRIPTS_100),
+        "-endless-scripts=" + (load == Load.READS_BESIDE_SCRIPTS));
   }
 
   /** Lets callers add to one key, by transactions. */
@@ -55,7 +57,10 @@ record GoClientStore(
             Stream.of(options),
             Stream.of(
                 "-keys=" + load.mix().keys().records(),
-                "-reads=" + load.mix().percents().getOrDefault(OperationKind.GET, 0),
+                "-reads="
+                    + (load.isOnlyReads()
+                        ? 100
+                        : load.mix().percents().getOrDefault(OperationKind.GET, 0)),
                 "-value-size=" + Mix.VALUE_BYTES)));
   }
 

@@ -15,7 +15,14 @@ public enum Load {
   LOCKS_100(100),
   FIELDS_100(100),
   MAPS_16(16),
-  MAPS_400(400);
+  MAPS_400(400),
+
+  /** Runs the Lua script of a rate limiter. */
+  SCRIPTS_100(100),
+  READS_10(10),
+
+  /** The load of {@link #READS_10}, while other connections send scripts that never end. */
+  READS_BESIDE_SCRIPTS(10);
 
   private final int callers;
 
@@ -29,11 +36,20 @@ public enum Load {
 
   Mix mix() {
     return switch (this) {
-      case FIRST_MINUTE, RECORDS_1, RECORDS_100, RECORDS_400 -> Mix.RECORDS;
-      case WRITES_100, LOCKS_100 -> Mix.WRITES;
+      case FIRST_MINUTE, RECORDS_1, RECORDS_100, RECORDS_400, READS_10, READS_BESIDE_SCRIPTS ->
+          Mix.RECORDS;
+      case WRITES_100, LOCKS_100, SCRIPTS_100 -> Mix.WRITES;
       case FIELDS_100 -> Mix.FIELDS;
       case MAPS_16, MAPS_400 -> Mix.MAPS;
     };
+  }
+
+  boolean isOnlyForRedis() {
+    return this == SCRIPTS_100 || isOnlyReads();
+  }
+
+  boolean isOnlyReads() {
+    return this == READS_10 || this == READS_BESIDE_SCRIPTS;
   }
 
   /** Returns whether it needs maps. Such a load calls as the reference's client does. */
