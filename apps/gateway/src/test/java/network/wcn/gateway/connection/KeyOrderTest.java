@@ -25,7 +25,7 @@ class KeyOrderTest {
   private static KeyOrder.Turn read(String command, Runnable start) {
     List<Bytes> keys = List.of(Bytes.utf8("k"));
     return new KeyOrder.Turn(
-        new Action.Work(command, keys, Set.of(), false, null, null, null), start);
+        new Action.Work(command, keys, Set.of(), false, null, null, null, Optional.empty()), start);
   }
 
   @ParameterizedTest
