@@ -213,4 +213,11 @@ class ScriptsTest {
                 "return {redis.acl_check_cmd('GET', 'k'), redis.acl_check_cmd('lpush', 'k', 1)}",
                 "0")));
   }
+
+  @Test
+  void theConstantsOfRedisExist() {
+    assertEquals(
+        "*[:3 :3 $8.0.0]",
+        client.call(eval("return {redis.LOG_WARNING, server.REPL_ALL, redis.REDIS_VERSION}", "0")));
+  }
 }

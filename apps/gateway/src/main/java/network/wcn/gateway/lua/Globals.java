@@ -27,7 +27,7 @@ final class Globals {
           .sorted(Map.Entry.comparingByKey())
           .toList();
 
-  /** Moves each Java function from a variable such as "redis.call" into its table. */
+  /** Moves each function and constant from a variable such as "redis.call" into its table. */
   private static final String SETUP =
       """
       redis, cmsgpack, struct, os, KEYS, ARGV = {}, {}, {}, {}, {}, {}
@@ -37,9 +37,6 @@ final class Globals {
           _G[library][field], _G[name] = value, nil
         end
       end
-      redis.LOG_DEBUG, redis.LOG_VERBOSE, redis.LOG_NOTICE, redis.LOG_WARNING = 0, 1, 2, 3
-      redis.REPL_NONE, redis.REPL_AOF, redis.REPL_SLAVE, redis.REPL_REPLICA, redis.REPL_ALL = 0, 1, 2, 2, 3
-      redis.REDIS_VERSION, redis.REDIS_VERSION_NUM = '8.0.0', 0x080000
       server = redis
       setmetatable(_G, {__index = missing_global})
       missing_global = nil
@@ -57,6 +54,13 @@ final class Globals {
       lua.pushFunction(number);
       lua.setEntry(LuaStack.GLOBALS);
     }
+    RedisLibrary.forEachConstant(
+        lua,
+        (name, pushValue) -> {
+          lua.push("redis." + name);
+          pushValue.run();
+          lua.setEntry(LuaStack.GLOBALS);
+        });
     if (!lua.load(Bytes.utf8(SETUP), /* isBytecode= */ false) || lua.run().isPresent()) {
       throw new IllegalStateException("the setup of Lua has failed: " + lua.checkText(-1));
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.resp.Reply;
@@ -32,6 +33,21 @@ final class RedisLibrary {
   private static final int REPLICATE_ALL = 3;
 
   private RedisLibrary() {}
+
+  /** Gives the name of each constant to {@code define}, with the step that pushes its value. */
+  static void forEachConstant(LuaStack lua, BiConsumer<String, Runnable> define) {
+    define.accept("LOG_DEBUG", () -> lua.push(0));
+    define.accept("LOG_VERBOSE", () -> lua.push(1));
+    define.accept("LOG_NOTICE", () -> lua.push(2));
+    define.accept("LOG_WARNING", () -> lua.push(3));
+    define.accept("REPL_NONE", () -> lua.push(0));
+    define.accept("REPL_AOF", () -> lua.push(1));
+    define.accept("REPL_SLAVE", () -> lua.push(2));
+    define.accept("REPL_REPLICA", () -> lua.push(2));
+    define.accept("REPL_ALL", () -> lua.push(REPLICATE_ALL));
+    define.accept("REDIS_VERSION", () -> lua.push("8.0.0"));
+    define.accept("REDIS_VERSION_NUM", () -> lua.push(0x08_00_00));
+  }
 
   private static int call(LuaStack lua, ScriptRun run) {
     Reply reply = send(lua, run);
