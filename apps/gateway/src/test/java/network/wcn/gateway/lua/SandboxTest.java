@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -45,9 +47,17 @@ class SandboxTest {
     }
   }
 
+  /** Like a script thread, this one has a stack for all the nesting that Lua allows. */
   private static Reply run(String source, int checks) {
-    return new Script(Bytes.utf8(source))
-        .run(List.of(), List.of(), _ -> Reply.OK, new CountingMeter(checks));
+    Script script = new Script(Bytes.utf8(source));
+    try {
+      return CompletableFuture.supplyAsync(
+              () -> script.run(List.of(), List.of(), _ -> Reply.OK, new CountingMeter(checks)),
+              Thread.ofPlatform().stackSize(8 << 20)::start)
+          .join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
   }
 
   private static Reply run(String source) {
