@@ -3,6 +3,7 @@ package network.wcn.gateway;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -162,7 +163,7 @@ final class RandomScripts {
   }
 
   private String expand(String symbol, int depth) {
-    List<String> alternatives = RULES.get(symbol);
+    List<String> alternatives = Objects.requireNonNull(RULES.get(symbol), symbol);
     String chosen = alternatives.get(depth > MAX_DEPTH ? 0 : random.nextInt(alternatives.size()));
     return SYMBOL
         .matcher(chosen)

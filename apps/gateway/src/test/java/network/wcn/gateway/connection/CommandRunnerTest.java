@@ -49,6 +49,7 @@ class CommandRunnerTest {
   }
 
   @Test
+  @SuppressWarnings("NullAway") // The runner does not look at the steps of a script.
   void aLargeCommandDoesNotWaitForALargeScript() {
     CommandRunner runner = new CommandRunner(Thread::startVirtualThread, 1 << 20);
     ScriptJob job =
