@@ -11,7 +11,7 @@ import (
 // A gateway that guesses a key estimates the replicas' time, and may be off by so much.
 const slackMicros = 400_000
 
-// Whether a field's TTL outlasts a shorter TTL of its hash. It does in Redis, but not in the gateway.
+// Whether a field keeps its own TTL when its hash has a shorter one. True in Redis, false in the gateway.
 var hasRedisFieldTtls bool
 
 const wrongType = errorReply("WRONGTYPE")

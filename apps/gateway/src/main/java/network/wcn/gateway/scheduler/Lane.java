@@ -12,8 +12,8 @@ enum Lane {
   LONG,
 
   /**
-   * Is long, and its last long run has reached the time limit. A lane of their own keeps endless
-   * scripts from holding up their user's other long ones.
+   * Needs several time slices, and timed out in its last long run. Such scripts queue separately,
+   * so that they do not delay other long scripts of the same user.
    */
   RUNAWAY,
 
