@@ -12,7 +12,7 @@ import java.util.HexFormat;
  * <p>Order is lexicographic over unsigned bytes; a prefix sorts before any longer string that
  * starts with it.
  */
-public final class Bytes implements Comparable<Bytes> {
+public final class Bytes implements Comparable<Bytes>, Payload {
   private static final Bytes EMPTY = new Bytes(new byte[0]);
   private static final int PRINTED_BYTES = 16;
 
@@ -39,7 +39,7 @@ public final class Bytes implements Comparable<Bytes> {
   /** Returns a copy of what remains in {@code source}, whose position does not move. */
   public static Bytes of(ByteBuffer source) {
     byte[] copy = new byte[source.remaining()];
-    source.duplicate().get(copy);
+    source.get(source.position(), copy);
     return wrap(copy);
   }
 
@@ -66,6 +66,13 @@ public final class Bytes implements Comparable<Bytes> {
     return wrap(HexFormat.of().parseHex(hex));
   }
 
+  /** Returns this byte string. */
+  @Override
+  public Bytes encoded() {
+    return this;
+  }
+
+  @Override
   public int size() {
     return content.length;
   }

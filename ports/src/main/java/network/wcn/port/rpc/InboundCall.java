@@ -1,6 +1,7 @@
 package network.wcn.port.rpc;
 
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.time.Deadline;
@@ -20,6 +21,11 @@ public interface InboundCall {
   RpcMethod method();
 
   Bytes request();
+
+  /** Returns the request, without encoding it if it comes from this process. */
+  default Payload payload() {
+    return request();
+  }
 
   /** Returns the caller's deadline. Work that is unfinished by then can be dropped. */
   Deadline deadline();
@@ -42,6 +48,16 @@ public interface InboundCall {
   default void answer(Bytes response, Runnable whenSent) {
     answer(response);
     whenSent.run();
+  }
+
+  /** Sends the response, and encodes it unless the caller is in this process. */
+  default void answer(Payload response) {
+    answer(response.encoded());
+  }
+
+  /** Like {@link #answer(Bytes, Runnable)}, for a response that may not need to be encoded. */
+  default void answer(Payload response, Runnable whenSent) {
+    answer(response.encoded(), whenSent);
   }
 
   /** Ends the call without an answer, as for a request that cannot be decoded. */

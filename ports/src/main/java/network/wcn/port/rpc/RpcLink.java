@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.port.time.Deadline;
 
@@ -45,6 +46,11 @@ public interface RpcLink extends AutoCloseable {
    * @param deadline when to give up with {@link LinkException.Kind#TIMEOUT}
    */
   void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome);
+
+  /** Makes a unary call. Only a link within a process can avoid encoding the request. */
+  default void call(RpcMethod method, Payload request, Deadline deadline, CallOutcome outcome) {
+    call(method, request.encoded(), deadline, outcome);
+  }
 
   /** Makes a unary call and returns its answer; blocks, for use by virtual threads. */
   default Bytes callAndWait(RpcMethod method, Bytes request, Deadline deadline)

@@ -3,6 +3,7 @@ package network.wcn.wire.storage;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 
@@ -19,9 +20,11 @@ public final class ErrorResponses {
 
   private ErrorResponses() {}
 
-  /** Returns the name of the error in {@code response}, or empty if it is not an error. */
-  public static Optional<String> kindOf(RpcMethod method, Bytes response) {
-    if (response.size() < 2
+  /** Returns the name of the error in {@code payload}, or empty if it is not an error. */
+  public static Optional<String> kindOf(RpcMethod method, Payload payload) {
+    // Refusals are always encoded; see StoragePayloads.
+    if (!(payload instanceof Bytes response)
+        || response.size() < 2
         || response.at(0) != ERR
         || !StorageMethod.OPERATIONS.contains(method)) {
       return Optional.empty();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
@@ -204,5 +205,37 @@ class StorageCodecTest {
     assertThrows(
         IllegalArgumentException.class,
         () -> StorageCodec.decodeResponse(StorageMethod.WRITE_DATA, Bytes.fromHex("0000")));
+  }
+
+  @Test
+  void aPayloadHasTheSameRequestInThisProcessAndOverTheNetwork() {
+    for (int i = 0; i < 1_000; i++) {
+      var request =
+          new StorageRequest(
+              any.operation(), OptionalLong.of(any.u64()), any.optional(this::anyTrailer));
+      Payload payload = StoragePayloads.withRun(StoragePayloads.of(request), i);
+      for (Payload received : List.of(payload, payload.encoded())) {
+        assertEquals(
+            request,
+            StoragePayloads.readRequest(StorageCodec.method(request.operation()), received));
+        assertEquals(OptionalLong.of(i), StoragePayloads.runOf(received));
+      }
+    }
+  }
+
+  @Test
+  void aPayloadHasTheSameResponseInThisProcessAndOverTheNetwork() {
+    for (int i = 0; i < 1_000; i++) {
+      ResponseCase sent = anyResponse();
+      Payload payload = StoragePayloads.of(sent.response());
+      for (Operation asked :
+          List.of(
+              sent.operation(),
+              new Operation.Batch(List.of(sent.operation(), sent.operation()), 1, true))) {
+        StorageResponse overNetwork = StoragePayloads.readResponse(asked, payload.encoded());
+        assertEquals(overNetwork, StoragePayloads.readResponse(asked, payload));
+      }
+      assertTrue(payload.encoded().size() <= 2 * payload.size(), "round " + i);
+    }
   }
 }

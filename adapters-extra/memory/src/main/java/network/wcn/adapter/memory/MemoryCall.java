@@ -2,12 +2,12 @@ package network.wcn.adapter.memory;
 
 import java.lang.System.Logger;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.rpc.CallOutcome;
-import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.PayloadCall;
 import network.wcn.port.time.Deadline;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.FrameHeader;
@@ -16,13 +16,13 @@ import network.wcn.wire.handshake.FrameHeader;
  * One unary call, shared by caller and server. It ends exactly once, with the first of a reply, a
  * failure, a timeout or a cancellation. The outcome is reported on the thread that ends the call.
  */
-final class MemoryCall implements InboundCall {
+final class MemoryCall implements PayloadCall {
   private static final Logger LOG = System.getLogger(MemoryCall.class.getName());
 
   private final MemoryConnection connection;
   private final MemoryLink link;
   private final RpcMethod method;
-  private final Bytes request;
+  private final Payload request;
   private final CallOutcome outcome;
   private final long startNanos;
   private final Deadline callerDeadline;
@@ -36,7 +36,7 @@ final class MemoryCall implements InboundCall {
   MemoryCall(
       MemoryConnection connection,
       RpcMethod method,
-      Bytes request,
+      Payload request,
       Deadline deadline,
       CallOutcome outcome) {
     this.connection = connection;
@@ -118,13 +118,14 @@ final class MemoryCall implements InboundCall {
   }
 
   @Override
-  public void answer(Bytes response) {
+  public void answer(Payload response, Runnable whenSent) {
     if (response.size() > FrameHeader.MAX_PAYLOAD_BYTES) {
       fail();
     } else if (tryEnd()) {
       connection.countIfError(method, response);
       report(method, () -> outcome.answered(response));
     }
+    whenSent.run();
   }
 
   @Override
@@ -179,7 +180,7 @@ final class MemoryCall implements InboundCall {
   }
 
   @Override
-  public Bytes request() {
+  public Payload payload() {
     return request;
   }
 

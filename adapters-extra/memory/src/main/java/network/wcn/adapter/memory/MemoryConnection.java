@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.port.metrics.CallMetrics;
@@ -89,7 +89,7 @@ final class MemoryConnection {
   }
 
   /** Counts an answer at both ends if it is an error. */
-  void countIfError(RpcMethod method, Bytes response) {
+  void countIfError(RpcMethod method, Payload response) {
     Optional<String> kind = ErrorResponses.kindOf(method, response);
     if (kind.isPresent()) {
       server.transport.metrics.errorResponseSent(

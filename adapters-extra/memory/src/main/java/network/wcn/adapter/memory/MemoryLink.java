@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.rpc.CallOutcome;
@@ -13,7 +13,7 @@ import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
-import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.PayloadLink;
 import network.wcn.port.rpc.transport.ReconnectSchedule;
 import network.wcn.port.rpc.transport.SharedLimit;
 import network.wcn.port.time.Deadline;
@@ -22,7 +22,7 @@ import network.wcn.wire.handshake.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a {@link MemoryConnection} to one API of a server, and connects again when it ends. */
-final class MemoryLink implements RpcLink {
+final class MemoryLink implements PayloadLink {
   final MemoryTransport transport;
 
   /** The calls in flight. */
@@ -102,12 +102,12 @@ final class MemoryLink implements RpcLink {
   }
 
   @Override
-  public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+  public void call(RpcMethod method, Payload request, Deadline deadline, CallOutcome outcome) {
     MemoryConnection open = connection;
     if (open == null) {
       fail(method, outcome, notOpen());
     } else if (request.size() > FrameHeader.MAX_PAYLOAD_BYTES) {
-      fail(method, outcome, FramePipe.tooLarge(request));
+      fail(method, outcome, FramePipe.tooLarge(request.encoded()));
     } else if (!calls.tryTake(0, 1)) {
       fail(
           method,

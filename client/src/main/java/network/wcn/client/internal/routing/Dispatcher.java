@@ -29,7 +29,7 @@ import network.wcn.client.internal.listener.ObserverQueue;
 import network.wcn.client.internal.operation.OperationRunner;
 import network.wcn.client.internal.operation.UpdateQueues;
 import network.wcn.client.internal.time.WriteClock;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.client.ClientCall;
 import network.wcn.domain.client.ClientEffect;
@@ -39,9 +39,9 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkPool;
+import network.wcn.port.rpc.PayloadOutcome;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -344,7 +344,7 @@ public final class Dispatcher implements AutoCloseable {
     }
   }
 
-  private final class Attempt implements CallOutcome {
+  private final class Attempt implements PayloadOutcome {
     private final PendingOperation pending;
     private final int number;
     private final ClientNode node;
@@ -380,7 +380,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     @Override
-    public void answered(Bytes response) {
+    public void answered(Payload response) {
       StorageResponse decoded;
       try {
         decoded = pending.decode(response);

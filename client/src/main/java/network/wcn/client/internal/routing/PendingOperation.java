@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.client.ClientNode;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.client.ClientCall;
 import network.wcn.domain.operation.Answer;
@@ -14,10 +14,11 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.ClientRequest;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 
 /**
- * An operation in flight, kept until its reply arrives so that it can be retried. It is encoded
- * once: every attempt sends the same bytes.
+ * An operation in flight, kept until its reply arrives so that it can be retried. Every attempt
+ * sends the same payload.
  *
  * @param namespaceKey the key of the operation's namespace, if that is private
  * @param call chooses the node and the time of each attempt; used only under the lock of {@link
@@ -27,7 +28,7 @@ record PendingOperation(
     Operation operation,
     Optional<SecretKey> namespaceKey,
     RpcMethod method,
-    Bytes request,
+    Payload request,
     ClientCall<ClientNode> call,
     CompletableFuture<Answer> outcome,
     AtomicLong wakeAtNanos) {
@@ -42,7 +43,7 @@ record PendingOperation(
         request.operation(),
         namespaceKey,
         StorageCodec.method(request.operation()),
-        request.encode(),
+        StoragePayloads.of(request),
         call,
         new CompletableFuture<>(),
         new AtomicLong(call.deadlineNanos()));
@@ -52,11 +53,8 @@ record PendingOperation(
    * Decodes a node's response. A node that does not support an extension replies to the plain read
    * that carries it; such a reply is turned into a refusal.
    */
-  StorageResponse decode(Bytes response) {
-    if (operation instanceof Operation.Batch batch) {
-      return StorageCodec.decodeResponse(batch, response);
-    }
-    StorageResponse decoded = StorageCodec.decodeResponse(method, response);
+  StorageResponse decode(Payload response) {
+    StorageResponse decoded = StoragePayloads.readResponse(operation, response);
     return operation instanceof Operation.Extension
             && decoded
                 instanceof StorageResponse.Succeeded(Answer.Expires unused, var unusedMetadata)

@@ -13,12 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PayloadLink;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -31,7 +32,7 @@ import network.wcn.port.time.Ticker;
  * interrupts nothing. Of several addresses, the link uses the first at which the peer answers. Each
  * address gets a head start before the next is dialled too (RFC 8305).
  */
-final class ResolvingLink implements RpcLink {
+final class ResolvingLink implements PayloadLink {
   private static final Duration TRIAL_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration HEAD_START = Duration.ofMillis(250);
 
@@ -187,7 +188,7 @@ final class ResolvingLink implements RpcLink {
   }
 
   @Override
-  public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+  public void call(RpcMethod method, Payload request, Deadline deadline, CallOutcome outcome) {
     current.ifPresentOrElse(
         link -> link.call(method, request, deadline, outcome),
         () -> outcome.failed(notConnected()));

@@ -41,7 +41,7 @@ import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 
 /**
  * Executes the steps of the {@link ReplicaHandler} on the threads of this database. An operation
@@ -139,7 +139,7 @@ public final class DatabaseService implements RpcService {
 
   @Override
   public void serve(InboundCall call) {
-    StorageRequest request = StorageCodec.decodeRequest(call.method(), call.request());
+    StorageRequest request = StoragePayloads.readRequest(call.method(), call.payload());
     StorageCall tracked = new StorageCall(call, metricsOf(call.method(), request), ticker);
     execute(handler.handle(request, unixMillis()), request, tracked);
   }

@@ -24,6 +24,7 @@ import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -82,7 +83,7 @@ public final class GuardedService implements RpcService, AutoCloseable {
       }
       return;
     }
-    Optional<Refusal> refusal = guard.refusal(InstanceCodec.runOf(call.request()));
+    Optional<Refusal> refusal = guard.refusal(StoragePayloads.runOf(call.payload()));
     if (refusal.isPresent()) {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
     } else {

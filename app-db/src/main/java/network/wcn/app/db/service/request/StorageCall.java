@@ -1,6 +1,6 @@
 package network.wcn.app.db.service.request;
 
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.memory.MemoryBreaker;
@@ -8,7 +8,7 @@ import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 
 /** A node's call to read or write a record: sends the answer, and measures the time for metrics. */
 final class StorageCall {
@@ -35,12 +35,12 @@ final class StorageCall {
   }
 
   void answer(StorageResponse response) {
-    Bytes bytes = StorageCodec.encodeResponse(response);
-    if (!MemoryBreaker.ofProcess().admits(bytes.size())) {
-      bytes = StorageCodec.encodeResponse(StorageResponse.of(Refusal.lowMemory()));
+    Payload payload = StoragePayloads.of(response);
+    if (!MemoryBreaker.ofProcess().admits(payload.size())) {
+      payload = StoragePayloads.of(StorageResponse.of(Refusal.lowMemory()));
     }
     metrics.finished(ticker.nanos() - begunNanos);
-    call.answer(bytes);
+    call.answer(payload);
   }
 
   /** Sends the refusal, unless the caller has given up. */

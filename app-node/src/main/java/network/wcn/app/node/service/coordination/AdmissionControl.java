@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import network.wcn.app.node.service.Timer;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.overload.AdmissionQueue;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.replication.StorageResponse;
@@ -16,6 +16,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,9 +122,9 @@ final class AdmissionControl {
     try {
       pending.work.start(
           response -> {
-            Bytes encoded = StorageCodec.encodeResponse(response);
+            Payload payload = StoragePayloads.of(response);
             if (!hasEnded.getAndSet(true)) {
-              answer(call, encoded, startNanos);
+              answer(call, payload, startNanos);
             }
           },
           hasWaited);
@@ -142,14 +143,14 @@ final class AdmissionControl {
     call.fail();
   }
 
-  private void answer(InboundCall call, Bytes encoded, long startNanos) {
+  private void answer(InboundCall call, Payload response, long startNanos) {
     long answeredNanos = ticker.nanos();
     boolean isAnyWaiting;
     synchronized (this) {
       queue.answered(call.connection(), answeredNanos - startNanos, answeredNanos);
       isAnyWaiting = queue.waitingCount() > 0;
     }
-    call.answer(encoded, () -> onSent(call, answeredNanos));
+    call.answer(response, () -> onSent(call, answeredNanos));
     if (isAnyWaiting) {
       drain();
     }

@@ -6,15 +6,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BiConsumer;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.InboundCall;
+import network.wcn.port.rpc.PayloadCall;
 import network.wcn.port.time.Deadline;
-import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ final class BatchCall {
   private final InboundCall call;
   private final Operation.Batch batch;
   private final BiConsumer<InboundCall, Operation> coordinator;
-  private final AtomicReferenceArray<@Nullable Bytes> responses;
+  private final AtomicReferenceArray<@Nullable Payload> responses;
   private final AtomicInteger runningCount = new AtomicInteger();
   private final AtomicLong responseBytes = new AtomicLong();
 
@@ -53,9 +54,9 @@ final class BatchCall {
 
   private void endStage(Runnable whenSent) {
     for (Operation part : batch.next(answers)) {
-      Bytes response = responses.get(answers.size());
+      Payload response = responses.get(answers.size());
       if (response == null
-          || !(StorageCodec.decodeResponse(StorageCodec.method(part), response)
+          || !(StoragePayloads.readResponse(part, response)
               instanceof StorageResponse.Succeeded(Answer answer, _))) {
         respond(whenSent);
         return;
@@ -71,19 +72,18 @@ final class BatchCall {
   }
 
   private void respond(Runnable whenSent) {
-    Bytes first = responses.get(0);
+    Payload first = responses.get(0);
     if (first == null) {
       call.fail();
       whenSent.run();
     } else if (answers.size() <= 1 || first.size() > Operation.Batch.MAX_BYTES) {
       call.answer(first, whenSent);
     } else {
-      call.answer(
-          StorageCodec.encodeResponse(StorageResponse.of(new Answer.Batch(answers))), whenSent);
+      call.answer(StoragePayloads.of(StorageResponse.of(new Answer.Batch(answers))), whenSent);
     }
   }
 
-  private final class Part implements InboundCall {
+  private final class Part implements PayloadCall {
     private final int index;
 
     Part(int index) {
@@ -91,12 +91,7 @@ final class BatchCall {
     }
 
     @Override
-    public void answer(Bytes response) {
-      answer(response, () -> {});
-    }
-
-    @Override
-    public void answer(Bytes response, Runnable whenSent) {
+    public void answer(Payload response, Runnable whenSent) {
       if (responseBytes.addAndGet(response.size()) <= Operation.Batch.MAX_BYTES || index == 0) {
         responses.set(index, response);
       }
@@ -137,8 +132,8 @@ final class BatchCall {
     }
 
     @Override
-    public Bytes request() {
-      return call.request();
+    public Payload payload() {
+      return call.payload();
     }
 
     @Override

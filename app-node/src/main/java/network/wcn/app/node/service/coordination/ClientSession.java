@@ -25,6 +25,7 @@ import network.wcn.wire.storage.ClientRequest;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 import network.wcn.wire.storage.TimeCodec;
 
 /**
@@ -62,7 +63,7 @@ final class ClientSession implements CallHandler {
               coordinator.unixMicros(), view.settings().maxTtl(), view.releases().hasAtomicKeys()));
       return;
     }
-    ClientRequest request = ClientRequest.decode(call.method(), call.request());
+    ClientRequest request = StoragePayloads.readClientRequest(call.method(), call.payload());
     if (access.mayUse(
         view, client, request.operation().namespace(), presented.get().namespaces())) {
       coordinator.serve(call, request, view);

@@ -16,7 +16,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.app.node.service.usage.QuotaGate;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.direct.DirectRefusal;
@@ -42,6 +42,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 
 /**
  * Serves clients that call replicas directly instead of using a coordinator. Checks each call with
@@ -183,7 +184,7 @@ public final class DirectService implements RpcService {
     OperatorLink.Listener listener =
         new OperatorLink.Listener() {
           @Override
-          public void answered(Bytes response) {
+          public void answered(Payload response) {
             answer(call, request, response);
           }
 
@@ -198,16 +199,17 @@ public final class DirectService implements RpcService {
         };
     replicas
         .operator(slot)
-        .call(call.method(), StorageCodec.encodeRequest(request), call.deadline(), listener);
+        .call(call.method(), StoragePayloads.of(request), call.deadline(), listener);
   }
 
-  private void answer(InboundCall call, StorageRequest request, Bytes response) {
+  private void answer(InboundCall call, StorageRequest request, Payload response) {
     if (!DirectRights.mayRevealExpiredValue(request)) {
       call.answer(response);
       return;
     }
     try {
-      DirectRights.refusalOfAnswer(request, StorageCodec.decodeResponse(call.method(), response))
+      DirectRights.refusalOfAnswer(
+              request, StoragePayloads.readResponse(request.operation(), response))
           .ifPresentOrElse(
               reason -> refuse(call, reason, request.operation()), () -> call.answer(response));
     } catch (MalformedMessageException _) {

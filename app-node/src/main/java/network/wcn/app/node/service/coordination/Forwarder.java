@@ -7,6 +7,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Refusal;
@@ -59,7 +60,7 @@ public final class Forwarder {
     OperatorLink.Listener listener =
         new OperatorLink.Listener() {
           @Override
-          public void answered(Bytes response) {
+          public void answered(Payload response) {
             call.answer(response);
           }
 

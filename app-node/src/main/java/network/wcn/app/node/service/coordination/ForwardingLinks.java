@@ -12,6 +12,7 @@ import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.RunningCall;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ClusterOperator;
@@ -45,7 +46,7 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
   private static final OperatorLink.Listener IGNORE_RESULT =
       new OperatorLink.Listener() {
         @Override
-        public void answered(Bytes response) {}
+        public void answered(Payload response) {}
 
         @Override
         public void failed(ReplicaReply.Reason reason) {}
@@ -101,7 +102,7 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
   public void call(
       int slot,
       RpcMethod method,
-      Bytes request,
+      Payload request,
       Deadline deadline,
       OperatorLink.Listener listener) {
     Optional<ClusterOperator> replica = views.view().operator(slot);
@@ -123,7 +124,7 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
   public void probe() {
     ClusterView view = views.view();
     long version = view.schedule().effectiveVersion(KeyspaceSchedule.unixNanos(clock.unixMicros()));
-    Bytes request =
+    Payload request =
         StorageCodec.encodeRequest(
             new StorageRequest(PROBE, OptionalLong.of(version), Optional.empty()));
     Deadline deadline = Deadline.after(ticker, PROBE_TIMEOUT);

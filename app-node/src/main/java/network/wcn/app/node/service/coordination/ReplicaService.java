@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.app.node.service.transfer.DataRelay;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -119,7 +119,7 @@ public final class ReplicaService implements RpcService {
   private static OperatorLink.Listener relayingTo(InboundCall call) {
     return new OperatorLink.Listener() {
       @Override
-      public void answered(Bytes response) {
+      public void answered(Payload response) {
         call.answer(response);
       }
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Operation;
@@ -29,6 +29,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,17 +50,17 @@ final class RunningOperation {
   private final Counters counters;
 
   @GuardedBy("this")
-  private final Queue<Event> events = new ArrayDeque<>();
+  private final Queue<Event> events = new ArrayDeque<>(2);
 
   @GuardedBy("this")
   private boolean isProcessingEvents;
 
-  private final List<Alarm> alarms = new ArrayList<>(2);
+  private final List<Alarm> alarms = new ArrayList<>(0);
 
-  /** The most recently encoded request, cached because it usually goes to several replicas. */
-  private @Nullable Encoded lastEncoded;
+  /** The most recently sent request, cached because it usually goes to several replicas. */
+  private @Nullable Message lastSent;
 
-  private record Encoded(ReplicaRequest request, Operation operation, Bytes payload) {}
+  private record Message(ReplicaRequest request, Operation operation, Payload payload) {}
 
   /** The metrics that all operations of a node share. */
   record Counters(
@@ -166,18 +167,13 @@ final class RunningOperation {
 
   @SuppressWarnings("ReferenceEquality") // fast: the same object goes to all replicas
   private void send(CoordinatorEffect.Ask ask) {
-    if (lastEncoded == null || ask.request() != lastEncoded.request) {
+    if (lastSent == null || ask.request() != lastSent.request) {
       StorageRequest message = ask.message();
-      lastEncoded =
-          new Encoded(ask.request(), message.operation(), StorageCodec.encodeRequest(message));
+      lastSent = new Message(ask.request(), message.operation(), StoragePayloads.of(message));
     }
-    Call call = new Call(ask, lastEncoded.operation, replicas.operator(ask.replica()));
+    Call call = new Call(ask, lastSent.operation, replicas.operator(ask.replica()));
     replicas.call(
-        ask.replica(),
-        StorageCodec.method(lastEncoded.operation),
-        lastEncoded.payload,
-        deadline,
-        call);
+        ask.replica(), StorageCodec.method(lastSent.operation), lastSent.payload, deadline, call);
   }
 
   /**
@@ -222,12 +218,10 @@ final class RunningOperation {
     }
 
     @Override
-    public void answered(Bytes response) {
+    public void answered(Payload response) {
       ReplicaReply reply;
       try {
-        reply =
-            new ReplicaReply.Answered(
-                StorageCodec.decodeResponse(StorageCodec.method(operation), response));
+        reply = new ReplicaReply.Answered(StoragePayloads.readResponse(operation, response));
       } catch (MalformedMessageException _) {
         reply = new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN);
       }

@@ -7,6 +7,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
@@ -22,12 +23,14 @@ import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PayloadLink;
+import network.wcn.port.rpc.PayloadOutcome;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.StoragePayloads;
 
 /**
  * Runs a node's {@link Replica} state machine, and lets calls through to the operator's database
@@ -102,7 +105,7 @@ public final class DatabaseGate {
         LinkException.Kind.NOT_CONNECTED, "the database has not accepted this node");
   }
 
-  private final class GuardedLink implements RpcLink {
+  private final class GuardedLink implements PayloadLink {
     private final RpcLink link;
     private final boolean isForClients;
 
@@ -111,18 +114,18 @@ public final class DatabaseGate {
       this.isForClients = isForClients;
     }
 
-    private static boolean isClientWrite(RpcMethod method, Bytes request) {
+    private static boolean isClientWrite(RpcMethod method, Payload request) {
       try {
         // Atomic updates are sent as GET_EXP requests.
         return (StorageMethod.WRITES.contains(method) || method.equals(StorageMethod.GET_EXP))
-            && Replica.isClientWrite(StorageCodec.decodeRequest(method, request));
+            && Replica.isClientWrite(StoragePayloads.readRequest(method, request));
       } catch (MalformedMessageException _) {
         return true;
       }
     }
 
     @Override
-    public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+    public void call(RpcMethod method, Payload request, Deadline deadline, CallOutcome outcome) {
       Replica state = replica();
       // Decode the request only while client writes are blocked.
       Optional<Refusal> refusal =
@@ -139,11 +142,11 @@ public final class DatabaseGate {
       }
       link.call(
           method,
-          InstanceCodec.withRun(request, state.run()),
+          StoragePayloads.withRun(request, state.run()),
           deadline,
-          new CallOutcome() {
+          new PayloadOutcome() {
             @Override
-            public void answered(Bytes response) {
+            public void answered(Payload response) {
               if (!response.equals(OTHER_RUN)) {
                 outcome.answered(response);
                 return;

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
@@ -22,6 +22,7 @@ import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PayloadLink;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -114,7 +115,7 @@ final class HeldTransport implements RpcTransport {
     return new LinkException(LinkException.Kind.NOT_CONNECTED, "the cluster key is not confirmed");
   }
 
-  private final class HeldLink implements RpcLink {
+  private final class HeldLink implements PayloadLink {
     private final LinkTarget target;
     private final Supplier<RpcLink> dialler;
     private volatile Optional<RpcLink> link = Optional.empty();
@@ -149,7 +150,7 @@ final class HeldTransport implements RpcTransport {
     }
 
     @Override
-    public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+    public void call(RpcMethod method, Payload request, Deadline deadline, CallOutcome outcome) {
       link.ifPresentOrElse(
           dialled -> dialled.call(method, request, deadline, outcome),
           () -> outcome.failed(notDialled()));

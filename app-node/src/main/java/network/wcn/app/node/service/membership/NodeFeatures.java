@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
@@ -101,8 +102,8 @@ public final class NodeFeatures implements CallHandler {
         call.deadline(),
         new OperatorLink.Listener() {
           @Override
-          public void answered(Bytes response) {
-            callback.accept(Optional.of(response));
+          public void answered(Payload response) {
+            callback.accept(Optional.of(response.encoded()));
           }
 
           @Override

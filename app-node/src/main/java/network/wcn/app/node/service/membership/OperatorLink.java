@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.routing.OperatorNodes;
@@ -55,7 +55,7 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
 
   /** Receives the result of a call, once. */
   public interface Listener {
-    void answered(Bytes response);
+    void answered(Payload response);
 
     void failed(ReplicaReply.Reason reason);
   }
@@ -64,7 +64,7 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
   @FunctionalInterface
   public interface Interceptor {
     /** Returns the listener to use in place of {@code caller}. */
-    Listener intercept(RpcMethod method, Bytes request, Listener caller);
+    Listener intercept(RpcMethod method, Payload request, Listener caller);
   }
 
   /**
@@ -121,7 +121,7 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
   }
 
   /** Calls any node; the call is not forwarded. Never blocks. */
-  public void call(RpcMethod method, Bytes request, Deadline deadline, Listener listener) {
+  public void call(RpcMethod method, Payload request, Deadline deadline, Listener listener) {
     ReplicaCall<RpcLink> machine = ReplicaCall.withoutForwarding(this, deadline.tickNanos());
     Listener intercepted = interceptor.intercept(method, request, listener);
     new RunningCall(machine, null, method, request, intercepted, ticker).begin();

@@ -1,7 +1,7 @@
 package network.wcn.app.node.service.membership;
 
 import java.util.OptionalInt;
-import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.routing.Routes;
 import network.wcn.port.rpc.RpcLink;
@@ -21,7 +21,7 @@ public interface OperatorLinks extends Routes<RpcLink> {
   default void call(
       int slot,
       RpcMethod method,
-      Bytes request,
+      Payload request,
       Deadline deadline,
       OperatorLink.Listener listener) {
     operator(slot).call(method, request, deadline, listener);

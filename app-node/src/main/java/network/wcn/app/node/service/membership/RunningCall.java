@@ -2,6 +2,7 @@ package network.wcn.app.node.service.membership;
 
 import java.util.Objects;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.OperatorId;
@@ -10,8 +11,8 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.routing.ReplicaCall;
 import network.wcn.domain.routing.ReplicaCall.Step;
-import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.PayloadOutcome;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -23,14 +24,14 @@ import org.jspecify.annotations.Nullable;
  * Runs one {@link ReplicaCall} state machine: sends its requests, and feeds each reply or failure
  * back to it on the thread that delivers the result.
  */
-public final class RunningCall implements CallOutcome {
+public final class RunningCall implements PayloadOutcome {
   private static final Bytes NO_ROUTE =
       StorageCodec.encodeResponse(StorageResponse.of(Refusal.noRoute()));
 
   private final ReplicaCall<RpcLink> machine;
   private final @Nullable OperatorId replica;
   private final RpcMethod method;
-  private final Bytes request;
+  private final Payload request;
   private final OperatorLink.Listener listener;
   private final Ticker ticker;
 
@@ -41,7 +42,7 @@ public final class RunningCall implements CallOutcome {
       ReplicaCall<RpcLink> machine,
       @Nullable OperatorId replica,
       RpcMethod method,
-      Bytes request,
+      Payload request,
       OperatorLink.Listener listener,
       Ticker ticker) {
     this.machine = machine;
@@ -58,7 +59,7 @@ public final class RunningCall implements CallOutcome {
   }
 
   @Override
-  public void answered(Bytes response) {
+  public void answered(Payload response) {
     carryOut(machine.answered(response.equals(NO_ROUTE), ticker.nanos()), response);
   }
 
@@ -67,7 +68,7 @@ public final class RunningCall implements CallOutcome {
     carryOut(machine.failed(reasonOf(fault), ticker.nanos()), null);
   }
 
-  private void carryOut(Step<RpcLink> step, @Nullable Bytes response) {
+  private void carryOut(Step<RpcLink> step, @Nullable Payload response) {
     switch (step) {
       case Step.Send<RpcLink>(RpcLink node, boolean isForwarded, long deadlineNanos) ->
           send(node, isForwarded, new Deadline(deadlineNanos));
@@ -78,7 +79,8 @@ public final class RunningCall implements CallOutcome {
 
   private void send(RpcLink node, boolean isForwarded, Deadline deadline) {
     if (isForwarded) {
-      Bytes payload = new ForwardRequest(Objects.requireNonNull(replica), method, request).encode();
+      Bytes payload =
+          new ForwardRequest(Objects.requireNonNull(replica), method, request.encoded()).encode();
       node.call(StorageMethod.FORWARD, payload, deadline, this);
     } else {
       node.call(method, request, deadline, this);

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Answer;
@@ -67,22 +68,23 @@ public final class HintedHandoff implements OperatorLink.Interceptor {
 
   @Override
   public OperatorLink.Listener intercept(
-      RpcMethod method, Bytes request, OperatorLink.Listener caller) {
+      RpcMethod method, Payload request, OperatorLink.Listener caller) {
     if (!areHintsNeeded || !StorageMethod.WRITES.contains(method)) {
       return caller;
     }
     long sentNanos = ticker.nanos();
     return new OperatorLink.Listener() {
       @Override
-      public void answered(Bytes response) {
+      public void answered(Payload response) {
         caller.answered(response);
       }
 
       @Override
       public void failed(ReplicaReply.Reason reason) {
+        Bytes encoded = request.encoded();
         enqueue(
             new Hint<>(
-                new Write(method, request), OVERHEAD_BYTES + (long) request.size(), sentNanos));
+                new Write(method, encoded), OVERHEAD_BYTES + (long) encoded.size(), sentNanos));
         caller.failed(reason);
       }
     };
@@ -144,8 +146,8 @@ public final class HintedHandoff implements OperatorLink.Interceptor {
           Deadline.after(ticker, TIMEOUT),
           new OperatorLink.Listener() {
             @Override
-            public void answered(Bytes response) {
-              (response.startsWith(DONE) ? delivered : dropped).increment();
+            public void answered(Payload response) {
+              (response.encoded().startsWith(DONE) ? delivered : dropped).increment();
               onCallEnded();
             }
 

@@ -15,6 +15,7 @@ import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.membership.ClusterView;
@@ -80,8 +81,8 @@ class ClusterLinksTest {
             TestNetwork.soon(),
             new OperatorLink.Listener() {
               @Override
-              public void answered(Bytes response) {
-                replies.add(response.toUtf8());
+              public void answered(Payload response) {
+                replies.add(response.encoded().toUtf8());
               }
 
               @Override

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.replication.ReplicaReply;
@@ -35,8 +36,8 @@ class OperatorLinkTest {
   private final OperatorLink.Listener listener =
       new OperatorLink.Listener() {
         @Override
-        public void answered(Bytes response) {
-          heard.add(response.toUtf8());
+        public void answered(Payload response) {
+          heard.add(response.encoded().toUtf8());
         }
 
         @Override

@@ -11,6 +11,7 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Answer;
@@ -59,7 +60,7 @@ class HintedHandoffTest {
         Deadline.after(ticker, TIMEOUT),
         new OperatorLink.Listener() {
           @Override
-          public void answered(Bytes response) {
+          public void answered(Payload response) {
             throw new AssertionError("a hint is no acknowledgement");
           }
 
