@@ -17,14 +17,17 @@ import org.rocksdb.RocksIterator;
  * are asked for.
  */
 final class MapWalk implements AutoCloseable {
-  /** Most rows fit; the payload of a larger one costs a second call of RocksDB. */
-  private static final int ROW_BUFFER_BYTES = 4 << 10;
+  /**
+   * The buffer grows with the rows up to this size. The payload of a larger row costs a second call
+   * of RocksDB.
+   */
+  private static final int MAX_ROW_BUFFER_BYTES = 4 << 10;
 
   private final RocksIterator iterator;
   private final Bytes prefix;
 
   // Reused, because RocksDB fills a given array several times faster than it allocates one.
-  private final byte[] row = new byte[ROW_BUFFER_BYTES];
+  private byte[] row = new byte[RowCodec.HEADER_BYTES];
   private byte[] key;
 
   MapWalk(RocksIterator iterator, MapKey map) {
@@ -71,6 +74,9 @@ final class MapWalk implements AutoCloseable {
 
   private Bytes payload(int size) {
     byte[] whole = size <= row.length ? row : iterator.value();
+    if (whole.length <= MAX_ROW_BUFFER_BYTES) {
+      row = whole;
+    }
     return Bytes.of(whole, RowCodec.HEADER_BYTES, size - RowCodec.HEADER_BYTES);
   }
 

@@ -18,10 +18,10 @@ import network.wcn.wire.stored.RowKey;
 /**
  * Looks up the stored headers of a batch of writes with several threads, if they are on disk.
  *
- * <p>Every merge needs the stored header, and a single thread merges. If that thread read the
- * headers itself, a database with more data than memory would overwrite only one record per disk
- * latency. Extra threads do not pay off for cached headers, so a sample of the batch decides
- * whether to use them.
+ * <p>A merge needs the stored header unless {@link VersionBounds} show that it wins, and a single
+ * thread merges. If that thread read the headers itself, a database with more data than memory
+ * would overwrite only one record per disk latency. Extra threads do not pay off for cached
+ * headers, so a sample of the batch decides whether to use them.
  */
 final class ParallelLookups implements AutoCloseable {
   /** Every eighth key is sampled. A batch of fewer keys is not worth waking a thread. */
@@ -47,8 +47,9 @@ final class ParallelLookups implements AutoCloseable {
    */
   MergeBatch.Stored<RowKey> prefetch(List<RowKey> keys) {
     boolean isOnDisk =
-        IntStream.range(0, keys.size() / SAMPLE_INTERVAL)
-            .anyMatch(sample -> needsDisk.test(keys.get(sample * SAMPLE_INTERVAL)));
+        keys.size() >= SAMPLE_INTERVAL
+            && IntStream.range(0, keys.size() / SAMPLE_INTERVAL)
+                .anyMatch(sample -> needsDisk.test(keys.get(sample * SAMPLE_INTERVAL)));
     if (!isOnDisk) {
       return stored;
     }

@@ -3,7 +3,7 @@ package network.wcn.adapter.rocksdb;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -17,6 +17,7 @@ import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.metrics.Metrics;
@@ -65,6 +66,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final TableFiles files;
   private final CompactionSpace space;
   private final LogEnd logEnd;
+  private final VersionBounds bounds = new VersionBounds();
   private final OpenGate gate = new OpenGate();
   private final ReentrantLock writing = new ReentrantLock();
   private final ReentrantLock compactionLock = new ReentrantLock();
@@ -232,34 +234,48 @@ public final class RocksRecordStore implements CopyableStore {
         "writing a batch",
         batch -> {
           raiseFormatFor(merges);
-          List<RowKey> keys =
-              merges.stream()
-                  .filter(RocksRecordStore::fits)
-                  .map(Merge::key)
-                  .map(RowKey::of)
-                  .toList();
-          MergeBatch<RowKey> merged = new MergeBatch<>(lookups.prefetch(keys));
-          Iterator<RowKey> nextKey = keys.iterator();
-          List<MergeResult> results = new ArrayList<>(merges.size());
-          for (Merge merge : merges) {
-            results.add(
-                fits(merge)
-                    ? MergeResult.of(merged.merge(nextKey.next(), merge.incoming()))
-                    : MergeResult.tooLong(merge.key(), MAX_KEY_BYTES));
-          }
-          merged.forEachChange((key, row) -> rows.put(batch, key, row));
-          return results;
+          return merge(merges, batch);
         });
   }
 
-  private static boolean fits(Merge merge) {
-    return merge.key().sizeBytes() <= MAX_KEY_BYTES;
+  /** Adds the rows that {@code merges} change to {@code batch}. */
+  private List<MergeResult> merge(List<Merge> merges, WriteBatch batch) {
+    List<RowKey> keys = new ArrayList<>(merges.size());
+    merges.forEach(merge -> keys.add(RowKey.of(merge.key())));
+    BitSet newest = bounds.beginBatch(merges, keys);
+    List<RowKey> toLookUp = new ArrayList<>();
+    for (int i = newest.nextClearBit(0); i < keys.size(); i = newest.nextClearBit(i + 1)) {
+      toLookUp.add(keys.get(i));
+    }
+    MergeBatch<RowKey> merged = new MergeBatch<>(lookups.prefetch(toLookUp));
+    List<MergeResult> results = new ArrayList<>(merges.size());
+    for (int i = 0; i < merges.size(); i++) {
+      Merge merge = merges.get(i);
+      if (merge.key().sizeBytes() > MAX_KEY_BYTES) {
+        results.add(MergeResult.tooLong(merge.key(), MAX_KEY_BYTES));
+      } else if (newest.get(i)) {
+        results.add(MergeResult.of(merged.mergeNewest(keys.get(i), merge.incoming())));
+      } else {
+        results.add(MergeResult.of(merged.merge(keys.get(i), merge.incoming())));
+      }
+    }
+    merged.forEachChange((key, row) -> rows.put(batch, key, row));
+    return results;
+  }
+
+  @Override
+  public Optional<RecordVersion> versionBound(RecordKey key) {
+    return bounds.of(key);
   }
 
   @Override
   public ExportCursor export(PositionRange range, Optional<RecordKey> from) {
     return whileOpen(
-        "beginning an export", () -> gate.guard(new RocksExport(database, rows, range, from)));
+        "beginning an export",
+        () -> {
+          ExportCursor export = new RocksExport(database, rows, range, from);
+          return gate.guard(from.isEmpty() ? bounds.observe(export, range) : export);
+        });
   }
 
   /**

@@ -51,6 +51,15 @@ public final class MergeBatch<K> {
     this.stored = stored;
   }
 
+  /**
+   * Like {@link #merge}, without a lookup: {@code incoming} is known to supersede what the engine
+   * has stored.
+   */
+  public boolean mergeNewest(K key, StoredRecord incoming) {
+    slots.computeIfAbsent(key, unused -> new Slot(null));
+    return merge(key, incoming);
+  }
+
   /** Merges {@code incoming} into the record at {@code key}; returns whether that changed it. */
   public boolean merge(K key, StoredRecord incoming) {
     Slot slot =

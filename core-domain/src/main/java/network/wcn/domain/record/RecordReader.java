@@ -18,4 +18,12 @@ public interface RecordReader {
    * @param after field after which to begin, which need not exist; empty for the first one
    */
   void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor);
+
+  /**
+   * Returns a version that no stored record in the shard of {@code key} exceeds, if the engine
+   * knows one without reading anything.
+   */
+  default Optional<RecordVersion> versionBound(RecordKey key) {
+    return Optional.empty();
+  }
 }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 
 /** A record's key as our storage engines keep it: its table, and bytes that sort by shard. */
@@ -39,6 +40,10 @@ public record RowKey(RowTable table, byte[] content) {
         content.length >= headBytes
             && ByteBuffer.wrap(content).getInt(Long.BYTES) == content.length - headBytes;
     return new RowKey(isSingle ? RowTable.RECORDS : RowTable.FIELDS, content);
+  }
+
+  public ShardId shard() {
+    return ShardId.owning(ByteBuffer.wrap(content).getLong());
   }
 
   public RecordKey decode() {

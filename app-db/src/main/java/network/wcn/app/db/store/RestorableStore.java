@@ -19,6 +19,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.port.backup.CopyableStore;
@@ -272,6 +273,11 @@ public final class RestorableStore implements CopyableStore {
   @Override
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
     runLocked(() -> current.visitMap(map, after, visitor));
+  }
+
+  @Override
+  public Optional<RecordVersion> versionBound(RecordKey key) {
+    return current.versionBound(key);
   }
 
   @Override

@@ -56,6 +56,11 @@ public final class FutureVersions {
         || write.version().isNone()) {
       return false;
     }
+    Optional<RecordVersion> bound = records.versionBound(write.recordKey());
+    if (bound.isPresent() && !isAhead(bound.get(), nowUnixSeconds)) {
+      return false; // The shard, which also holds the header of a field's map, has no future
+                    // version.
+    }
     RecordReader visibleRecords =
         write.recordKey() instanceof RecordKey.Field field
             ? MapHeaderReader.of(records, field.map())

@@ -1,0 +1,96 @@
+package network.wcn.adapter.rocksdb;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.handler.HighestVersions;
+import network.wcn.port.storage.ExportCursor;
+import network.wcn.port.storage.ExportedRecord;
+import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.StoreException;
+import network.wcn.wire.stored.RowKey;
+
+/**
+ * Feeds a store's writes and exports to its {@link HighestVersions}. It starts no scan of its own:
+ * a database exports all shards soon after its start, to count their usage. Thread-safe.
+ */
+final class VersionBounds {
+  @GuardedBy("this")
+  private final HighestVersions versions = new HighestVersions();
+
+  synchronized Optional<RecordVersion> of(RecordKey key) {
+    return versions.bound(ShardId.of(key.key()));
+  }
+
+  /**
+   * Raises the bounds for a batch that is about to be written.
+   *
+   * @param keys the key of each merge
+   * @return the indexes of the merges that supersede whatever was stored before the batch
+   */
+  synchronized BitSet beginBatch(List<Merge> merges, List<RowKey> keys) {
+    BitSet newest = new BitSet(merges.size());
+    for (int i = 0; i < merges.size(); i++) {
+      newest.set(i, versions.supersedesAll(keys.get(i).shard(), merges.get(i).incoming().header()));
+    }
+    for (int i = 0; i < merges.size(); i++) {
+      versions.onWrite(keys.get(i).shard(), merges.get(i).incoming().header().version());
+    }
+    return newest;
+  }
+
+  /**
+   * Wraps an export of all of {@code range}, to learn the bounds of its shards if it is read to the
+   * end.
+   */
+  ExportCursor observe(ExportCursor export, PositionRange range) {
+    ShardSet.Range shards =
+        new ShardSet.Range(ShardId.owning(range.first()), ShardId.owning(range.last()));
+    return PositionRange.of(shards).equals(range) ? new ObservedExport(export, shards) : export;
+  }
+
+  private synchronized void onScan(ShardSet.Range shards, RecordVersion highest) {
+    versions.onScan(shards, highest);
+  }
+
+  private final class ObservedExport implements ExportCursor {
+    private final ExportCursor export;
+    private final ShardSet.Range shards;
+    private RecordVersion highest = RecordVersion.NONE;
+    private boolean hasFailed;
+
+    ObservedExport(ExportCursor export, ShardSet.Range shards) {
+      this.export = export;
+      this.shards = shards;
+    }
+
+    @Override
+    public Optional<ExportedRecord> next() {
+      Optional<ExportedRecord> next;
+      try {
+        next = export.next();
+      } catch (StoreException fault) {
+        hasFailed = true; // The caller may continue after the damaged record.
+        throw fault;
+      }
+      if (next.isPresent()) {
+        RecordVersion version = next.get().record().header().version();
+        highest = version.isAfter(highest) ? version : highest;
+      } else if (!hasFailed) {
+        onScan(shards, highest);
+      }
+      return next;
+    }
+
+    @Override
+    public void close() {
+      export.close();
+    }
+  }
+}

@@ -1,0 +1,57 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.BitSet;
+import java.util.Optional;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+
+/**
+ * An upper bound of the stored versions in each shard of an open store. A write above the bound
+ * cannot lose its merge, so the store need not look up the record that it replaces.
+ *
+ * <p>The invariant is that no stored record exceeds its shard's bound. Every record was either
+ * written since the store was opened, or is seen by any complete scan of its shard. So a shard has
+ * a bound once it has been scanned; until then, all of its writes are looked up. GC only removes
+ * versions.
+ *
+ * <p>Nothing is saved, so a restart, a restore or a downgrade cannot leave a wrong bound. A version
+ * from the future only makes the bound useless until that time. Not thread-safe.
+ */
+public final class HighestVersions {
+  private final long[] microsByShard = new long[ShardId.COUNT];
+  private final BitSet scanned = new BitSet(ShardId.COUNT);
+
+  /** Must be called before any record is stored, whatever its source. */
+  public void onWrite(ShardId shard, RecordVersion version) {
+    if (Long.compareUnsigned(version.micros(), microsByShard[shard.index()]) > 0) {
+      microsByShard[shard.index()] = version.micros();
+    }
+  }
+
+  /** Reports that a scan has seen all records of {@code shards}, and none above {@code highest}. */
+  public void onScan(ShardSet.Range shards, RecordVersion highest) {
+    for (int index = scanned.nextClearBit(shards.first().index());
+        index <= shards.last().index();
+        index = scanned.nextClearBit(index)) {
+      onWrite(new ShardId(index), highest);
+      scanned.set(index);
+    }
+  }
+
+  /** Returns a version that no record of {@code shard} exceeds, if one is known. */
+  public Optional<RecordVersion> bound(ShardId shard) {
+    return scanned.get(shard.index())
+        ? Optional.of(new RecordVersion(microsByShard[shard.index()]))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns whether merging {@code incoming} with any stored record of {@code shard} gives {@code
+   * incoming}. A TTL change never does: it has no payload version, and keeps the stored value.
+   */
+  public boolean supersedesAll(ShardId shard, RecordHeader incoming) {
+    return bound(shard).filter(incoming.payloadVersion()::isAfter).isPresent();
+  }
+}
