@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -83,12 +84,27 @@ public final class PostcardReader {
 
   /** Returns a byte string: its length, then its bytes. */
   public Bytes bytes() {
-    int size = count(1);
     if (skipsContent) {
-      position += size;
+      skipBytes();
       return Bytes.empty();
     }
-    return fixed(size);
+    return fixed(count(1));
+  }
+
+  /** Advances past a byte string. */
+  public void skipBytes() {
+    int size = count(1);
+    position += size;
+  }
+
+  /** Advances past {@code expected} if those bytes come next, and returns whether they do. */
+  public boolean trySkip(Bytes expected) {
+    int size = expected.size();
+    boolean isNext =
+        size <= remaining()
+            && Arrays.equals(source, position, position + size, expected.unsafeArray(), 0, size);
+    position += isNext ? size : 0;
+    return isNext;
   }
 
   /** Returns a reader of the next byte string's content, and advances past that string. */

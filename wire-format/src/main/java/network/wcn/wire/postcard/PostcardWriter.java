@@ -1,5 +1,7 @@
 package network.wcn.wire.postcard;
 
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,29 +17,69 @@ import network.wcn.domain.Bytes;
  */
 public final class PostcardWriter {
   private static final int MAX_VARINT_BYTES = 10;
-  private static final int SPARE_BYTES = 256;
+  private static final int INITIAL_BYTES = 96;
+  private static final int INITIAL_NESTED_BYTES = 32;
 
-  private byte[] content = new byte[SPARE_BYTES];
+  /** A byte string of this size bypasses the buffer, so that it is copied only into the result. */
+  private static final int MIN_INSERT_BYTES = 128;
+
+  /** A long byte string that belongs before the buffer's byte at {@code offset}. */
+  private record Insert(int offset, Bytes bytes) {}
+
+  private final List<Insert> inserts = new ArrayList<>(0);
+  private int insertedBytes;
+  private byte[] content;
   private int size;
 
-  private PostcardWriter() {}
+  private PostcardWriter(int initialBytes) {
+    content = new byte[initialBytes];
+  }
 
   /** Returns the bytes of what {@code values} writes. */
   public static Bytes encode(Consumer<PostcardWriter> values) {
-    PostcardWriter writer = new PostcardWriter();
+    PostcardWriter writer = new PostcardWriter(INITIAL_BYTES);
     values.accept(writer);
-    return Bytes.of(writer.content, 0, writer.size);
+    return writer.join();
   }
 
-  /**
-   * Ensures capacity for {@code sizeBytes} more bytes. Calling this before writing many values
-   * avoids repeated copying.
-   */
-  public void makeRoom(int sizeBytes) {
+  private Bytes join() {
+    if (inserts.isEmpty()) {
+      return Bytes.of(content, 0, size);
+    }
+    ByteBuffer whole = ByteBuffer.allocate(size + insertedBytes);
+    int from = 0;
+    for (Insert insert : inserts) {
+      whole.put(content, from, insert.offset - from).put(insert.bytes.unsafeArray());
+      from = insert.offset;
+    }
+    return Bytes.wrap(whole.put(content, from, size - from).array());
+  }
+
+  /** Writes a byte string that contains what {@code values} writes. */
+  public void nested(Consumer<PostcardWriter> values) {
+    PostcardWriter inner = new PostcardWriter(INITIAL_NESTED_BYTES);
+    values.accept(inner);
+    u32(inner.size + inner.insertedBytes);
+    for (Insert insert : inner.inserts) {
+      insert(size + insert.offset, insert.bytes);
+    }
+    append(inner.content, inner.size);
+  }
+
+  private void insert(int offset, Bytes bytes) {
+    inserts.add(new Insert(offset, bytes));
+    insertedBytes += bytes.size();
+  }
+
+  private void append(byte[] source, int length) {
+    makeRoom(length);
+    System.arraycopy(source, 0, content, size, length);
+    size += length;
+  }
+
+  private void makeRoom(int sizeBytes) {
     if (sizeBytes > content.length - size) {
-      // The spare bytes avoid another copy for the fields after a large value.
-      content =
-          Arrays.copyOf(content, Math.max(2 * content.length, size + sizeBytes + SPARE_BYTES));
+      content = Arrays.copyOf(content, Math.max(2 * content.length, size + sizeBytes));
     }
   }
 
@@ -80,10 +122,11 @@ public final class PostcardWriter {
 
   /** Writes bytes without a length prefix. */
   public void fixed(Bytes bytes) {
-    byte[] added = bytes.unsafeArray();
-    makeRoom(added.length);
-    System.arraycopy(added, 0, content, size, added.length);
-    size += added.length;
+    if (bytes.size() >= MIN_INSERT_BYTES) {
+      insert(size, bytes);
+    } else {
+      append(bytes.unsafeArray(), bytes.size());
+    }
   }
 
   public void string(String text) {

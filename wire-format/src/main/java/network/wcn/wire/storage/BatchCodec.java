@@ -23,11 +23,10 @@ final class BatchCodec {
         batch.parts().subList(1, batch.parts().size()),
         (to, part) -> {
           to.variant(StorageCodec.method(part).id());
-          to.bytes(
-              PostcardWriter.encode(own -> {
-                RequestCodec.write(own, part);
-                ExpirationDetails.write(own, part);
-              }));
+          to.nested(own -> {
+            RequestCodec.write(own, part);
+            ExpirationDetails.write(own, part);
+          });
         });
   }
 
@@ -46,8 +45,7 @@ final class BatchCodec {
   static void writeOtherAnswers(PostcardWriter out, List<Answer> answers) {
     out.list(
         answers.subList(1, answers.size()),
-        (to, answer) ->
-            to.bytes(PostcardWriter.encode(own -> StorageCodec.writeDetailed(own, answer))));
+        (to, answer) -> to.nested(own -> StorageCodec.writeDetailed(own, answer)));
   }
 
   static List<Answer> readAnswers(PostcardReader in, Operation.Batch batch, Answer first) {

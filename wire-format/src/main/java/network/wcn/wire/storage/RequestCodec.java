@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
@@ -40,7 +41,8 @@ final class RequestCodec {
   private RequestCodec() {}
 
   static void write(PostcardWriter out, Operation operation) {
-    out.fixed(operation.namespace().toBytes());
+    out.fixed(operation.namespace().operator().address());
+    out.u8(operation.namespace().index());
     out.bytes(operation.key());
     if (operation instanceof Operation.OfRecord single
         && single.recordKey() instanceof RecordKey.Field field) {
@@ -69,7 +71,8 @@ final class RequestCodec {
   }
 
   static Operation read(RpcMethod method, PostcardReader in) {
-    MapKey map = new MapKey(Namespace.fromBytes(in.fixed(Namespace.SIZE_BYTES)), in.bytes());
+    Namespace namespace = new Namespace(new OperatorId(in.fixed(OperatorId.SIZE_BYTES)), in.u8());
+    MapKey map = new MapKey(namespace, in.bytes());
     // The IDs are those of network.wcn.domain.api.StorageMethod: 0 to 4 are for single
     // records, and 5 to 9 are the same operations for fields of maps.
     boolean isOfField = method.id() >= 5 && method.id() < 10;

@@ -9,10 +9,8 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageRequest;
@@ -39,9 +37,6 @@ public final class StorageCodec {
    * The prefix of requests in the nodes' own namespace. Every request begins with its namespace.
    */
   private static final Bytes OF_NODES = Namespace.OF_NODES.toBytes();
-
-  /** The usual size of a page entry's lengths, expiration, version and metadata. */
-  private static final int ENTRY_OVERHEAD_BYTES = 40;
 
   private StorageCodec() {}
 
@@ -229,7 +224,6 @@ public final class StorageCodec {
           out.option(expiration, (to, when) -> to.u64(when.unixSeconds()));
       case Answer.Cardinality(long count) -> out.u64(count);
       case Answer.Page(var page) -> {
-        out.makeRoom(roomFor(page));
         out.list(page.entries(), RecordCodec::writeEntry);
         out.bool(page.hasNext());
       }
@@ -242,21 +236,12 @@ public final class StorageCodec {
     Trailer.MAIN.write(out, Optional.of(answer), body);
   }
 
-  private static int roomFor(MapPage page) {
-    int bytes = 0;
-    for (MapEntry entry : page.entries()) {
-      bytes += entry.field().size() + entry.record().value().size() + ENTRY_OVERHEAD_BYTES;
-    }
-    return bytes;
-  }
-
   private static Answer readAnswer(RpcMethod method, PostcardReader in) {
     // Ids of network.wcn.domain.api.StorageMethod.
     return switch (method.id()) {
       case 0, 5 -> new Answer.Found(in.option(RecordCodec::readRecord));
       case 1, 2, 3, 6, 7, 8 -> Answer.Done.INSTANCE;
-      case 4, 9 ->
-          new Answer.Expires(in.optionalU64().stream().mapToObj(Expiration::new).findAny());
+      case 4, 9 -> new Answer.Expires(in.option(RecordCodec::readExpiration));
       case 10 -> new Answer.Cardinality(in.u64());
       case 11 ->
           new Answer.Page(

@@ -41,7 +41,7 @@ enum Trailer {
     if (content.isPresent()) {
       out.fixed(MARKER);
       out.u8(type);
-      out.bytes(PostcardWriter.encode(to -> body.accept(to, content.get())));
+      out.nested(to -> body.accept(to, content.get()));
     }
   }
 
@@ -50,17 +50,18 @@ enum Trailer {
    * advance {@code afterMessage}.
    */
   <T> Optional<T> read(PostcardReader afterMessage, Function<PostcardReader, T> body) {
+    if (afterMessage.remaining() == 0) {
+      return Optional.empty();
+    }
     PostcardReader in = afterMessage.copy();
     try {
       for (int skipped = 0;
-          skipped < type
-              && in.remaining() >= MARKER.size() + 2
-              && in.fixed(MARKER.size()).equals(MARKER);
+          skipped < type && in.remaining() >= MARKER.size() + 2 && in.trySkip(MARKER);
           skipped++) {
         if (in.u8() == type) {
           return Optional.of(body.apply(in.nestedReader()));
         }
-        PostcardReader unused = in.nestedReader();
+        in.skipBytes();
       }
       return Optional.empty();
     } catch (MalformedMessageException | IllegalArgumentException e) {

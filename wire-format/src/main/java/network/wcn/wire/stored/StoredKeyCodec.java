@@ -49,7 +49,8 @@ public final class StoredKeyCodec {
         .putLong(KeyPosition.of(map.key()))
         .putInt(encoded.length - HEAD_SIZE_BYTES)
         .put(KIND)
-        .put(map.namespace().toBytes().unsafeArray())
+        .put(map.namespace().operator().address().unsafeArray())
+        .put((byte) map.namespace().index())
         .put(map.key().unsafeArray());
     return Bytes.wrap(encoded);
   }
