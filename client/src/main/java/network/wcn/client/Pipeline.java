@@ -164,8 +164,8 @@ public final class Pipeline {
             chosen::withOwnExpiration)
         .thenAccept(received -> {
           answers = received;
-          for (Operation part : sent.subList(0, received.size())) {
-            if (part instanceof Operation.Write write) {
+          for (int i = 0; i < received.size(); i++) {
+            if (sent.get(i) instanceof Operation.Write write) {
               operations.sender().onWritten(write);
             }
           }

@@ -1,7 +1,6 @@
 package network.wcn.domain.client;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -63,8 +62,8 @@ public final class ClientCall<N> {
   private final Predicate<N> isOpen;
   private final Function<N, Duration> roundTrip;
   private final long deadlineNanos;
-  private final Map<Integer, Attempt<N>> inFlight = new HashMap<>();
-  private final Set<N> tried = new HashSet<>();
+  private final Map<Integer, Attempt<N>> inFlight = HashMap.newHashMap(1);
+  private final Set<N> tried = HashSet.newHashSet(1);
   private Predicate<N> holdsReplica = unused -> true;
   private long requestBytes;
 
@@ -338,10 +337,7 @@ public final class ClientCall<N> {
     choice.began(node);
     tried.add(node);
     inFlight.put(attempts, new Attempt<>(node, nowNanos));
-    List<ClientEffect<N>> effects = new ArrayList<>(2);
-    effects.add(new ClientEffect.Send<>(attempts, node));
-    effects.addAll(wakeAt(nowNanos));
-    return effects;
+    return List.of(new ClientEffect.Send<>(attempts, node), wakeAt(nowNanos).getFirst());
   }
 
   private List<ClientEffect<N>> wakeAt(long nowNanos) {

@@ -114,11 +114,10 @@ public final class CorrectedClock<S> {
    */
   public boolean isDisputed(long wallMicros, long nowNanos) {
     long localOrigin = origin(wallMicros, nowNanos);
-    long disagreeing =
-        origins.values().stream()
-            .filter(
-                reported -> reported.isFarAfter(localOrigin) || reported.isFarBefore(localOrigin))
-            .count();
+    int disagreeing = 0;
+    for (Interval reported : origins.values()) {
+      disagreeing += reported.isFarAfter(localOrigin) || reported.isFarBefore(localOrigin) ? 1 : 0;
+    }
     return 2 * disagreeing > origins.size();
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.domain.identity;
 
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
@@ -111,7 +112,9 @@ public record Namespace(OperatorId operator, int index) {
   }
 
   public Bytes toBytes() {
-    return operator.address().concat(Bytes.of((byte) index));
+    byte[] bytes = Arrays.copyOf(operator.address().unsafeArray(), SIZE_BYTES);
+    bytes[OperatorId.SIZE_BYTES] = (byte) index;
+    return Bytes.wrap(bytes);
   }
 
   @Override

@@ -2,8 +2,6 @@ package network.wcn.domain.keyspace;
 
 import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import network.wcn.domain.Bytes;
 
 /** Hashes a record's key to 64 bits. This position decides which operators store the record. */
@@ -25,10 +23,10 @@ public final class KeyPosition {
    */
   public static long of(Bytes key) {
     byte[] hashed = new byte[Long.BYTES + key.size()];
-    ByteBuffer.wrap(hashed)
-        .order(ByteOrder.LITTLE_ENDIAN)
-        .putLong(key.size())
-        .put(key.unsafeArray());
+    for (int i = 0; i < Integer.BYTES; i++) {
+      hashed[i] = (byte) (key.size() >>> (Byte.SIZE * i));
+    }
+    System.arraycopy(key.unsafeArray(), 0, hashed, Long.BYTES, key.size());
     return XXH3.hashBytesToLong(hashed);
   }
 }

@@ -45,6 +45,9 @@ final class ReplicaOrder {
    */
   static List<Integer> nearestFirst(
       List<Integer> replicas, OptionalInt ownSlot, IntUnaryOperator latencyClassOf, int turn) {
+    if (replicas.size() == 1) {
+      return replicas;
+    }
     List<Candidate> order = new ArrayList<>(replicas.size());
     for (int slot : replicas) {
       int latencyClass = latencyClassOf.applyAsInt(slot);
@@ -54,6 +57,8 @@ final class ReplicaOrder {
     }
     Collections.rotate(order, turn);
     order.sort(Comparator.comparingInt(Candidate::latencyClass));
-    return order.stream().map(Candidate::slot).toList();
+    List<Integer> slots = new ArrayList<>(order.size());
+    order.forEach(candidate -> slots.add(candidate.slot));
+    return slots;
   }
 }

@@ -1,12 +1,11 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.request.Arguments;
@@ -133,9 +132,14 @@ public sealed interface Command {
     }
 
     private static Set<Bytes> words(Arguments arguments, int from, int step) {
-      return IntStream.iterate(from, i -> i < arguments.count(), i -> i + step)
-          .mapToObj(arguments::at)
-          .collect(Collectors.toSet());
+      if (from >= arguments.count()) {
+        return Set.of();
+      }
+      Set<Bytes> words = new HashSet<>();
+      for (int i = from; i < arguments.count(); i += step) {
+        words.add(arguments.at(i));
+      }
+      return words;
     }
   }
 }

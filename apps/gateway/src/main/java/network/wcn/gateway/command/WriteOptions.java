@@ -1,5 +1,6 @@
 package network.wcn.gateway.command;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,12 +44,13 @@ record WriteOptions(Optional<Expiration> expiration, Set<String> flags, Optional
       String option = arguments.option(i);
       boolean isTime = TimeForm.ofOption(option).isPresent();
       boolean hasWord = isTime || option.startsWith("if");
-      given.add(option);
+
       if (!(isTime || known.contains(option))
           || (hasWord && ++i == to)
-          || (given.size() > 1 && excludeEachOther(given))) {
+          || isExcludedBy(given, option)) {
         throw ErrorReplyException.syntax();
       }
+      given.add(option);
       if (isTime) {
         timeIndex = Optional.of(i);
       } else if (hasWord) {
@@ -66,8 +68,16 @@ record WriteOptions(Optional<Expiration> expiration, Set<String> flags, Optional
     return new WriteOptions(expiration, given, compared);
   }
 
-  private static boolean excludeEachOther(Set<String> given) {
-    return EXCLUSIVE.stream().anyMatch(group -> given.stream().filter(group::contains).count() > 1);
+  private static boolean isExcludedBy(Set<String> earlier, String option) {
+    if (earlier.isEmpty() || earlier.contains(option)) {
+      return false;
+    }
+    for (Set<String> group : EXCLUSIVE) {
+      if (group.contains(option)) {
+        return !Collections.disjoint(group, earlier);
+      }
+    }
+    return false;
   }
 
   boolean has(String flag) {

@@ -157,7 +157,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       begin(waiting.remove());
       sendReplies();
     }
-    channel.flush();
+    replySender.flush();
     if (calls.isEmpty() && waiting.isEmpty()) {
       hasSeenOutage = false;
     }

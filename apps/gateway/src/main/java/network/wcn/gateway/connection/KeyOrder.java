@@ -1,8 +1,8 @@
 package network.wcn.gateway.connection;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,9 +18,9 @@ import network.wcn.gateway.command.Action;
  * that names no key shares every key.
  */
 final class KeyOrder {
-  private final Map<Bytes, Set<Turn>> unfinished = new HashMap<>();
+  private final Map<Bytes, List<Turn>> unfinished = new HashMap<>();
 
-  private final Set<Turn> ofAllKeys = new LinkedHashSet<>();
+  private final List<Turn> ofAllKeys = new ArrayList<>();
 
   /** One command's node in the dependency graph. */
   static final class Turn {
@@ -30,7 +30,7 @@ final class KeyOrder {
     private final boolean removes;
     private final boolean isOfSet;
     private final Runnable start;
-    private final Set<Turn> followers = new LinkedHashSet<>();
+    private final List<Turn> followers = new ArrayList<>();
     private int pendingDependencies;
     private boolean followsUnanswered;
 
@@ -49,9 +49,12 @@ final class KeyOrder {
       return followsUnanswered;
     }
 
-    private void follow(Set<Turn> earlier) {
+    private void follow(List<Turn> earlier) {
       for (Turn other : earlier) {
-        if (other.conflictsWith(this) && other.followers.add(this)) {
+        // This is the newest command, so it can only be the last of any followers.
+        boolean isFollowing = !other.followers.isEmpty() && other.followers.getLast().equals(this);
+        if (!isFollowing && other.conflictsWith(this)) {
+          other.followers.add(this);
           pendingDependencies++;
         }
       }
@@ -75,7 +78,7 @@ final class KeyOrder {
       ofAllKeys.add(turn);
     }
     for (Bytes key : turn.keys) {
-      Set<Turn> ofKey = unfinished.computeIfAbsent(key, _ -> new LinkedHashSet<>());
+      List<Turn> ofKey = unfinished.computeIfAbsent(key, _ -> new ArrayList<>(1));
       turn.follow(ofKey);
       ofKey.add(turn);
     }

@@ -21,6 +21,7 @@ final class ReplySender {
   private final BufferBudget.Share memory;
   private final Runnable evict;
   private int unsent;
+  private boolean needsFlush;
   private long stalledMillis;
   private boolean isCheckScheduled;
 
@@ -33,7 +34,19 @@ final class ReplySender {
   void send(byte[] reply) {
     int bytes = reply.length + REPLY_OVERHEAD_BYTES;
     unsent++;
+    needsFlush = true;
     var _ = channel.write(Unpooled.wrappedBuffer(reply)).addListener(_ -> onSent(bytes));
+  }
+
+  /**
+   * Flushes the channel if there are new replies. Even an empty flush would cost a task on the
+   * event loop.
+   */
+  void flush() {
+    if (needsFlush) {
+      needsFlush = false;
+      channel.flush();
+    }
   }
 
   private void onSent(int bytes) {

@@ -84,8 +84,9 @@ public final class RequestDecoder extends ByteToMessageDecoder {
   private static Optional<String> readLine(ByteBuf in) {
     int length = in.bytesBefore((byte) '\n');
     if (length >= 0) {
-      return Optional.of(
-          in.readString(length + 1, StandardCharsets.ISO_8859_1).substring(0, length));
+      String line = in.readString(length, StandardCharsets.ISO_8859_1);
+      in.skipBytes(1);
+      return Optional.of(line);
     }
     if (in.readableBytes() > MAX_LINE_BYTES) {
       throw new CorruptedFrameException("too big inline request");
@@ -111,9 +112,14 @@ public final class RequestDecoder extends ByteToMessageDecoder {
     }
   }
 
+  /** Parses the number after the {@code *} or {@code $} that {@code line} starts with. */
   private static OptionalInt numberIn(String line) {
+    int end = line.length();
+    while (Character.isWhitespace(line.charAt(end - 1))) {
+      end--;
+    }
     try {
-      return OptionalInt.of(Integer.parseInt(line.substring(1).stripTrailing()));
+      return OptionalInt.of(Integer.parseInt(line, 1, end, 10));
     } catch (NumberFormatException _) {
       return OptionalInt.empty();
     }
@@ -129,7 +135,7 @@ public final class RequestDecoder extends ByteToMessageDecoder {
     }
     countWord(length);
     wordBytes = length;
-    word = new byte[0];
+    word = Bytes.empty().unsafeArray();
     filledBytes = 0;
   }
 

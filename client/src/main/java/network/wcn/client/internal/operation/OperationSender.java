@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -74,24 +75,27 @@ public final class OperationSender {
     if (fitting <= 1 || !runner.takesBatches()) {
       return run.sendRest();
     }
-    return submit(
-            new Operation.Batch(
+    Operation.Batch sent =
+        fitting == batch.parts().size()
+            ? batch
+            : new Operation.Batch(
                 batch.parts().subList(0, fitting),
                 Math.min(fitting, batch.firstCount()),
-                batch.stopsIfFound()))
-        .thenCompose(answer -> run.take(((Answer.Batch) answer).answers()));
+                batch.stopsIfFound());
+    return submit(sent).thenCompose(answer -> run.take(((Answer.Batch) answer).answers()));
   }
 
   /** Collects the answers of a batch. Its steps run one after another. */
   private final class BatchRun {
     private final Operation.Batch batch;
     private final BiFunction<Operation, Answer, CompletableFuture<Answer>> refine;
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<Answer> answers;
 
     BatchRun(
         Operation.Batch batch, BiFunction<Operation, Answer, CompletableFuture<Answer>> refine) {
       this.batch = batch;
       this.refine = refine;
+      this.answers = new ArrayList<>(batch.parts().size());
     }
 
     CompletableFuture<List<Answer>> sendRest() {
@@ -103,14 +107,17 @@ public final class OperationSender {
     }
 
     CompletableFuture<List<Answer>> take(List<Answer> received) {
-      CompletableFuture<?> taken = CompletableFuture.completedFuture(answers);
-      for (Answer answer : received) {
-        taken =
-            taken
-                .thenCompose(unused -> refine.apply(batch.parts().get(answers.size()), answer))
-                .thenAccept(answers::add);
+      int next = 0;
+      while (next < received.size()) {
+        CompletableFuture<Answer> refined =
+            refine.apply(batch.parts().get(answers.size()), received.get(next++));
+        if (refined.state() != Future.State.SUCCESS) {
+          List<Answer> rest = received.subList(next, received.size());
+          return refined.thenAccept(answers::add).thenCompose(unused -> take(rest));
+        }
+        answers.add(refined.resultNow());
       }
-      return taken.thenCompose(unused -> sendRest());
+      return sendRest();
     }
   }
 

@@ -163,8 +163,13 @@ public record RequestLimits(
     return switch (operation) {
       case Operation.Set set -> (long) set.recordKey().sizeBytes() + set.value().size();
       case Operation.CompareAndSet conditional -> sizeBytes(conditional.write());
-      case Operation.Batch batch ->
-          batch.parts().stream().mapToLong(RequestLimits::sizeBytes).sum();
+      case Operation.Batch batch -> {
+        long bytes = 0;
+        for (Operation part : batch.parts()) {
+          bytes += sizeBytes(part);
+        }
+        yield bytes;
+      }
       case Operation.ReadKey(KeySelection selection) -> selection.sizeBytes();
       case Operation.UpdateKey update ->
           update.selection().sizeBytes() + update.change().sizeBytes();

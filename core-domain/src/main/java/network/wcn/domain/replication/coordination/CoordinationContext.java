@@ -70,8 +70,9 @@ public record CoordinationContext(
   }
 
   public CoordinationContext withOverload(boolean hasWaited) {
-    return new CoordinationContext(
-        keyspaceVersion, nowUnixSeconds, quorum, plan, budget, hasWaited);
+    return hasWaited == isOverloaded
+        ? this
+        : new CoordinationContext(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, hasWaited);
   }
 
   /** Returns this context for a read that is made to repair all replicas that lag. */

@@ -10,6 +10,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -39,7 +40,8 @@ public final class TcpPort implements AutoCloseable {
     this.loops =
         new MultiThreadIoEventLoopGroup(
             eventLoops,
-            Thread.ofPlatform().name(name + "-", 0).daemon().factory(),
+            // Netty pools buffers and other objects only on its own kind of thread.
+            new DefaultThreadFactory(name, /* daemon= */ true),
             NioIoHandler.newFactory());
     ChannelFuture bound =
         new ServerBootstrap()
