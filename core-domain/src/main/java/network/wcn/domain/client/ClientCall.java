@@ -55,7 +55,7 @@ public final class ClientCall<N> {
   private static final long MAX_TIMED_REQUEST_BYTES = 16 << 10;
 
   /** This many refusals indicate a problem of the network rather than of single nodes. */
-  private static final int REFUSALS_UNTIL_PAUSES = 3;
+  private static final int REFUSALS_BEFORE_BACKOFF = 3;
 
   private final RetryPolicy policy;
   private final NodeChoice<N> choice;
@@ -93,9 +93,11 @@ public final class ClientCall<N> {
   }
 
   /**
+   * Creates a call that has not started yet.
+   *
    * @param isOpen whether a request to a node would be sent at once
    * @param roundTrip the measured round-trip time to a node
-   * @param nowNanos on a monotonic clock, from which the operation timeout runs
+   * @param nowNanos the time of a monotonic clock; the operation timeout starts now
    */
   public ClientCall(
       RetryPolicy policy,
@@ -135,6 +137,7 @@ public final class ClientCall<N> {
 
   private void classifyRequest(Operation operation) {
     requestBytes = RequestLimits.sizeBytes(operation);
+    // A batch that may stop after its first operation is classified by that operation.
     Operation mainOperation =
         operation instanceof Operation.Batch(var parts, int firstCount, boolean stopsIfFound)
                 && firstCount == 1
@@ -168,7 +171,7 @@ public final class ClientCall<N> {
     lastFailure = new Unanswered();
     long hedgeDelayNanos = policy.silentNodeTimeout().toNanos() + networkAllowanceNanos(roundTrip);
     directHedgeAtNanos = nowNanos + Math.min(hedgeDelayNanos, (deadlineNanos - nowNanos) / 2);
-    return wakeAt(nowNanos);
+    return scheduleWake(nowNanos);
   }
 
   /**
@@ -237,10 +240,10 @@ public final class ClientCall<N> {
       return settle(new ClientResult.GivenUp(failure, attempts));
     }
     if (finished.hedged) {
-      return wakeAt(nowNanos); // The hedged request to another node may still succeed.
+      return scheduleWake(nowNanos); // The hedged request to another node may still succeed.
     }
     boolean isRefusal = failure instanceof Refused || failure instanceof AttemptFailure.Throttled;
-    if (isRefusal && ++refusals >= REFUSALS_UNTIL_PAUSES) {
+    if (isRefusal && ++refusals >= REFUSALS_BEFORE_BACKOFF) {
       pause(RetryPolicy.ROUNDS.after(refusals).toNanos(), nowNanos);
     }
     return proceed(nowNanos);
@@ -258,7 +261,7 @@ public final class ClientCall<N> {
     }
     if (isDirect) {
       boolean isSlow = nowNanos - directHedgeAtNanos >= 0;
-      return isSlow && choice.tryHedge() ? fallBack(nowNanos) : wakeAt(nowNanos);
+      return isSlow && choice.tryHedge() ? fallBack(nowNanos) : scheduleWake(nowNanos);
     }
     Optional<Attempt<N>> latestAttempt =
         inFlight.values().stream().filter(attempt -> !attempt.hedged).findAny();
@@ -267,7 +270,7 @@ public final class ClientCall<N> {
     }
     return shouldHedge(latestAttempt.get(), nowNanos)
         ? hedge(latestAttempt.get(), nowNanos)
-        : wakeAt(nowNanos);
+        : scheduleWake(nowNanos);
   }
 
   private boolean shouldHedge(Attempt<N> attempt, long nowNanos) {
@@ -309,10 +312,10 @@ public final class ClientCall<N> {
     if (attempts >= policy.maxAttempts()) {
       return inFlight.isEmpty()
           ? settle(new ClientResult.GivenUp(lastFailure, attempts))
-          : wakeAt(nowNanos);
+          : scheduleWake(nowNanos);
     }
     if (isPausing && nowNanos - pauseEndNanos < 0) {
-      return wakeAt(nowNanos);
+      return scheduleWake(nowNanos);
     }
     isPausing = false;
     Optional<N> next = choice.choose(tried, isOpen, roundTrip, holdsReplica, nowNanos);
@@ -321,7 +324,7 @@ public final class ClientCall<N> {
     }
     boolean allTried = !tried.isEmpty();
     pause(allTried ? RetryPolicy.ROUNDS.after(++rounds).toNanos() : POLL_NANOS, nowNanos);
-    return wakeAt(nowNanos);
+    return scheduleWake(nowNanos);
   }
 
   /** Begins a pause, after which nodes that have failed may be asked again. */
@@ -337,10 +340,10 @@ public final class ClientCall<N> {
     choice.began(node);
     tried.add(node);
     inFlight.put(attempts, new Attempt<>(node, nowNanos));
-    return List.of(new ClientEffect.Send<>(attempts, node), wakeAt(nowNanos).getFirst());
+    return List.of(new ClientEffect.Send<>(attempts, node), scheduleWake(nowNanos).getFirst());
   }
 
-  private List<ClientEffect<N>> wakeAt(long nowNanos) {
+  private List<ClientEffect<N>> scheduleWake(long nowNanos) {
     long next = isPausing && nowNanos - pauseEndNanos < 0 ? pauseEndNanos : nowNanos + POLL_NANOS;
     return List.of(new ClientEffect.WakeAt<>(next - deadlineNanos < 0 ? next : deadlineNanos));
   }

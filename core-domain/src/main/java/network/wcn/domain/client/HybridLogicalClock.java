@@ -51,17 +51,17 @@ public final class HybridLogicalClock {
   public RecordVersion next(RecordKey key, long wallMicros) {
     // If the clock was far ahead and has been corrected, restart from the corrected time. Nodes
     // would refuse versions that continued from the wrong one.
-    boolean isUsable = lastMicros < wallMicros + MAX_AHEAD_MICROS;
-    lastMicros = isUsable ? Math.max(wallMicros, lastMicros + 1) : wallMicros;
+    boolean isLastVersionPlausible = lastMicros < wallMicros + MAX_AHEAD_MICROS;
+    lastMicros = isLastVersionPlausible ? Math.max(wallMicros, lastMicros + 1) : wallMicros;
     while (!futureVersions.isEmpty() && futureVersions.firstEntry().getValue() < lastMicros) {
       futureVersions.pollFirstEntry();
     }
-    Long raised =
+    Long raisedMicros =
         futureVersions.isEmpty()
             ? null
             : futureVersions.computeIfPresent(
                 hash(key), (unused, seen) -> Math.max(lastMicros, seen + STEP_MICROS));
-    return new RecordVersion(raised == null ? lastMicros : raised);
+    return new RecordVersion(raisedMicros == null ? lastMicros : raisedMicros);
   }
 
   /**

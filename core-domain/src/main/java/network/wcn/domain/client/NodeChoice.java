@@ -40,7 +40,9 @@ import network.wcn.domain.Backoff;
  * <p>If some nodes are {@linkplain #prefer preferred}, all of this applies among them. The others
  * get a call only if no preferred operator is left for it.
  *
- * <p>Only nodes with an open link are chosen, and recently failed ones come last. Not thread-safe.
+ * <p>These preferences are expressed as penalties, which are added to a node's number of calls in
+ * flight. The node with the lowest sum is chosen. Only nodes with an open link are chosen, and
+ * recently failed ones come last. Not thread-safe.
  *
  * @param <N> the identifier of a node; compared by {@code equals}
  */
@@ -75,8 +77,14 @@ public final class NodeChoice<N> {
   /** How much an idle link may overstate its round trip, because QUIC delays acknowledgements. */
   private static final long IDLE_BIAS_NANOS = 25_000_000;
 
-  /** A penalty that exceeds any possible number of calls in flight. */
-  private static final long PENALTY_STEP = 1L << 32;
+  /** The penalty for a node that is not preferred. It exceeds any number of calls in flight. */
+  private static final long FALLBACK_PENALTY = 1L << 31;
+
+  private static final long TRIED_OPERATOR_PENALTY = 2 * FALLBACK_PENALTY;
+  private static final long FAILED_NODE_PENALTY = 2 * TRIED_OPERATOR_PENALTY;
+
+  /** The penalty of a fast, healthy node that has room for another call. No node does better. */
+  private static final int MIN_PENALTY = MAX_CALLS_PER_TURN - 1;
 
   private static final long TURN_NANOS = 100_000_000;
 
@@ -230,7 +238,7 @@ public final class NodeChoice<N> {
               node -> replicaPenalty.applyAsInt(node) + (isCold(node) ? COLD_NODE_PENALTY : 0),
               nowNanos);
     }
-    return best.map(node -> probe(node, nowNanos));
+    return best.map(node -> reserveIfFailed(node, nowNanos));
   }
 
   /** Returns whether a node is still warming up after a restart. */
@@ -240,18 +248,18 @@ public final class NodeChoice<N> {
 
   /** Returns the node with the lowest penalty; of equal ones, the first in turn. */
   private Optional<N> lowestPenaltyNode(
-      Set<N> tried, Predicate<N> isOpen, ToIntFunction<N> extraCalls, long nowNanos) {
+      Set<N> tried, Predicate<N> isOpen, ToIntFunction<N> extraPenalty, long nowNanos) {
     Set<Integer> triedOperators = operatorsOf(tried);
     Candidate<N> best = null;
-    long minPenalty = Long.MAX_VALUE;
-    for (int i = 0; i < candidates.size() && minPenalty >= MAX_CALLS_PER_TURN; i++) {
+    long bestPenalty = Long.MAX_VALUE;
+    for (int i = 0; i < candidates.size() && bestPenalty > MIN_PENALTY; i++) {
       Candidate<N> candidate = candidateAt(turn + i);
-      int extra = extraCalls.applyAsInt(candidate.node);
-      boolean mayBeBetter = extra + MAX_CALLS_PER_TURN - 1 < minPenalty;
+      int extra = extraPenalty.applyAsInt(candidate.node);
+      boolean mayBeBetter = extra + MIN_PENALTY < bestPenalty;
       if (mayBeBetter && !tried.contains(candidate.node) && isOpen.test(candidate.node)) {
         long penalty = extra + penalty(candidate, triedOperators, nowNanos);
-        if (penalty < minPenalty) {
-          minPenalty = penalty;
+        if (penalty < bestPenalty) {
+          bestPenalty = penalty;
           best = candidate;
         }
       }
@@ -318,18 +326,18 @@ public final class NodeChoice<N> {
    * make no difference, so the first node in turn gets them.
    */
   private long penalty(Candidate<N> candidate, Set<Integer> triedOperators, long nowNanos) {
-    long calls = Math.max(healthOf(candidate.node).inFlight, MAX_CALLS_PER_TURN - 1);
+    long calls = Math.max(healthOf(candidate.node).inFlight, MIN_PENALTY);
     long lagNanos = lagNanos(candidate.node);
     if (lagNanos > 0) {
       calls += SLOW_NODE_PENALTY + Duration.ofNanos(lagNanos).toMillis();
     }
     if (!isPreferred.test(candidate.node)) {
-      calls += PENALTY_STEP / 2;
+      calls += FALLBACK_PENALTY;
     }
     if (isAvoided(candidate.node, nowNanos)) {
-      return calls + 2 * PENALTY_STEP;
+      return calls + FAILED_NODE_PENALTY;
     }
-    return triedOperators.contains(candidate.operator) ? calls + PENALTY_STEP : calls;
+    return triedOperators.contains(candidate.operator) ? calls + TRIED_OPERATOR_PENALTY : calls;
   }
 
   private Set<Integer> operatorsOf(Set<N> nodes) {
@@ -342,7 +350,7 @@ public final class NodeChoice<N> {
   }
 
   /** If the chosen node has failed, keeps further calls away while this call tests it. */
-  private N probe(N node, long nowNanos) {
+  private N reserveIfFailed(N node, long nowNanos) {
     Health nodeHealth = healthOf(node);
     if (nodeHealth.failures > 0) {
       nodeHealth.avoidedUntilNanos = nowNanos + AVOIDANCE.first().toNanos();

@@ -70,6 +70,7 @@ public final class UnknownOutcomes {
     Set<Request> ofKey = byKey.get(request.key());
     if (ofKey != null && ofKey.remove(request)) {
       isEmpty = --count == 0;
+      // Removes the entry only if its set is now empty.
       byKey.remove(request.key(), Set.of());
     }
   }
@@ -82,17 +83,18 @@ public final class UnknownOutcomes {
     if (isEmpty || operation instanceof Operation.Write) {
       return Set.of();
     }
-    Set<Request> open = new HashSet<>();
+    Set<Request> unsettled = new HashSet<>();
     if (operation instanceof Operation.Batch batch) {
-      batch.parts().forEach(part -> open.addAll(toSettleBefore(part)));
-      return open;
+      batch.parts().forEach(part -> unsettled.addAll(toSettleBefore(part)));
+      return unsettled;
     }
     synchronized (this) {
-      open.addAll(byKey.getOrDefault(new MapKey(operation.namespace(), operation.key()), Set.of()));
+      unsettled.addAll(
+          byKey.getOrDefault(new MapKey(operation.namespace(), operation.key()), Set.of()));
     }
     if (operation instanceof Operation.CompareAndSet repeated) {
-      open.remove(new OfRecord(repeated.recordKey(), repeated.id()));
+      unsettled.remove(new OfRecord(repeated.recordKey(), repeated.id()));
     }
-    return open;
+    return unsettled;
   }
 }

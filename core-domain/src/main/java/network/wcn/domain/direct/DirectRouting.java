@@ -46,7 +46,7 @@ public final class DirectRouting {
     READY,
     /** None is connected; the operator may be down. */
     UNREACHABLE,
-    /** They run the reference, or an earlier release. */
+    /** The nodes run the reference, or an earlier release. */
     UNSUPPORTED
   }
 

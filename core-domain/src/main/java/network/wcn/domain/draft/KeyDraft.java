@@ -96,8 +96,10 @@ public final class KeyDraft {
       return wanted;
     }
     Expiration mapExpiration = reads.header().expiration();
-    if (old.filter(wanted::equals).isEmpty()
-        && !(mapExpiration.isExplicit() && mapExpiration.equals(wanted))) {
+    boolean isExistingExpiration =
+        old.filter(wanted::equals).isPresent()
+            || (mapExpiration.isExplicit() && mapExpiration.equals(wanted));
+    if (!isExistingExpiration) {
       throw new IllegalArgumentException("the maximum TTL is " + TimeToLive.describe(maxTtl));
     }
     return wanted.isExplicit() ? maxExpiration : Expiration.ofDefault(maxExpiration.unixSeconds());

@@ -33,18 +33,19 @@ public final class MapDraft {
   /**
    * The state of the map's header in this draft.
    *
-   * @param original the stored map's expiration
+   * @param isSet whether the map holds the members of a set
+   * @param storedExpiration the map's expiration before this draft
    * @param isCleared whether a range write deletes all stored fields
-   * @param followsRange whether a range write gives the stored fields the new expiration
+   * @param hasRangeExpiration whether a range write gives the stored fields the new expiration
    */
   private record HeaderState(
       boolean isSet,
       Expiration expiration,
-      Expiration original,
+      Expiration storedExpiration,
       boolean isCleared,
-      boolean followsRange) {
+      boolean hasRangeExpiration) {
     HeaderState with(boolean nextIsSet, Expiration next) {
-      return new HeaderState(nextIsSet, next, original, isCleared, followsRange);
+      return new HeaderState(nextIsSet, next, storedExpiration, isCleared, hasRangeExpiration);
     }
   }
 
@@ -88,11 +89,11 @@ public final class MapDraft {
   Optional<LiveRecord> stored(Bytes name) {
     Optional<LiveRecord> stored = reads.field(name).filter(unused -> !isCleared());
     return headerState
-        .filter(HeaderState::followsRange)
+        .filter(HeaderState::hasRangeExpiration)
         .flatMap(state ->
             stored
-                .filter(
-                    field -> followsMapTtl(field.expiration(), state.original, state.expiration))
+                .filter(field ->
+                    followsMapTtl(field.expiration(), state.storedExpiration, state.expiration))
                 .map(field -> new LiveRecord(field.value(), state.expiration, RecordVersion.NONE)))
         .or(() -> stored);
   }
@@ -173,7 +174,11 @@ public final class MapDraft {
     draft
         .fieldEdits()
         .forEach((name, edit) -> {
-          boolean unused = edit instanceof KeyChange.Delete ? names.remove(name) : names.add(name);
+          if (edit instanceof KeyChange.Delete) {
+            names.remove(name);
+          } else {
+            names.add(name);
+          }
         });
     return names.stream().limit(count).toList();
   }
@@ -186,11 +191,11 @@ public final class MapDraft {
   }
 
   /** Adds a set member. If the map does not exist, it is created as a set. */
-  public void addMember(Bytes member, Expiration unlessSetHasTtl) {
+  public void addMember(Bytes member, Expiration defaultExpiration) {
     if (!isSet() && !exists()) {
-      headerState = Optional.of(headerState().with(true, unlessSetHasTtl));
+      headerState = Optional.of(headerState().with(true, defaultExpiration));
     }
-    field(member).set(Bytes.empty(), unlessSetHasTtl);
+    field(member).set(Bytes.empty(), defaultExpiration);
     afterDelete();
   }
 
@@ -202,9 +207,9 @@ public final class MapDraft {
   private HeaderState headerState() {
     if (headerState.isEmpty()) {
       MapHeader stored = reads.header();
-      boolean hasEnded = stored.hasExpired(draft.nowUnixMillis());
+      boolean hasExpired = stored.hasExpired(draft.nowUnixMillis());
       boolean hasTypeOrTtl = stored.isSet() || stored.expiration().isExplicit();
-      if (hasTypeOrTtl && !hasEnded && exists()) {
+      if (hasTypeOrTtl && !hasExpired && exists()) {
         headerState =
             Optional.of(
                 new HeaderState(
@@ -212,9 +217,10 @@ public final class MapDraft {
       } else if (hasTypeOrTtl) {
         // A large map's fields expire up to a second after the map. Delete them, so that they do
         // not reappear if the key is created again.
-        boolean clears = stored.ttlChange().isPresent() && !exists();
+        boolean isCleared = stored.ttlChange().isPresent() && !exists();
         headerState =
-            Optional.of(new HeaderState(false, Expiration.NEVER, Expiration.NEVER, clears, false));
+            Optional.of(
+                new HeaderState(false, Expiration.NEVER, Expiration.NEVER, isCleared, false));
       } else {
         Expiration legacy = stored.rangeVersion().isNone() ? legacyExpiration() : Expiration.NEVER;
         headerState = Optional.of(new HeaderState(false, legacy, legacy, false, false));
@@ -224,8 +230,8 @@ public final class MapDraft {
   }
 
   /**
-   * Returns the map's legacy TTL, if any. No field expires after it, so a field without a TTL
-   * proves that there is none.
+   * Returns the map's {@link LegacyTtl}, or {@link Expiration#NEVER} if it has none. No field
+   * outlives that TTL, so a single field without a TTL rules it out.
    */
   private Expiration legacyExpiration() {
     Optional<Expiration> fieldExpiration = reads.peekExpiration();
@@ -272,8 +278,12 @@ public final class MapDraft {
     return hasRangeTtl() ? Expiration.ofDefault(mapExpiration.unixSeconds()) : mapExpiration;
   }
 
+  /**
+   * Returns whether the fields get their TTL from a range write, either stored or in this draft.
+   */
   private boolean hasRangeTtl() {
-    return headerState().followsRange || (reads.header().ttlChange().isPresent() && !isCleared());
+    return headerState().hasRangeExpiration
+        || (reads.header().ttlChange().isPresent() && !isCleared());
   }
 
   /** Resets the TTL and the type of a map that has lost its last field. */
@@ -285,7 +295,7 @@ public final class MapDraft {
               new HeaderState(
                   false,
                   Expiration.NEVER,
-                  state.original,
+                  state.storedExpiration,
                   state.isCleared || hasRangeTtl(),
                   false));
     }
@@ -327,7 +337,8 @@ public final class MapDraft {
                     .isPresent())
             .toList();
     headerState =
-        Optional.of(new HeaderState(old.isSet, expiration, old.original, old.isCleared, usesRange));
+        Optional.of(
+            new HeaderState(old.isSet, expiration, old.storedExpiration, old.isCleared, usesRange));
     fieldsToUpdate.forEach(name -> field(name).expire(expiration));
   }
 
@@ -377,7 +388,7 @@ public final class MapDraft {
     headerState =
         Optional.of(
             new HeaderState(
-                false, Expiration.NEVER, old.original, usesRange || old.isCleared, false));
+                false, Expiration.NEVER, old.storedExpiration, usesRange || old.isCleared, false));
   }
 
   /** Returns the edit of the header, if this draft has changed the map and the header with it. */
@@ -387,7 +398,7 @@ public final class MapDraft {
         .filter(unused -> isChanged)
         .filter(state ->
             state.isCleared
-                || state.followsRange
+                || state.hasRangeExpiration
                 || state.isSet != stored.isSet()
                 || keptExpirationMillis(state.isSet, state.expiration)
                     != keptExpirationMillis(stored.isSet(), stored.expiration()))
@@ -396,9 +407,10 @@ public final class MapDraft {
                 state.isSet,
                 state.expiration,
                 state.isCleared,
-                Optional.of(state.original).filter(unused -> state.followsRange)));
+                Optional.of(state.storedExpiration).filter(unused -> state.hasRangeExpiration)));
   }
 
+  /** Returns the expiration that matters in a header: a default one counts only for sets. */
   private static long keptExpirationMillis(boolean isSet, Expiration expiration) {
     return (isSet || expiration.isExplicit() ? expiration : Expiration.NEVER).unixMillis();
   }

@@ -81,6 +81,7 @@ final class ReadSet {
     return new NotLoadedException();
   }
 
+  /** Makes the condition cover values. Throws {@link NotLoadedException} if they were not read. */
   void useValues() {
     if (!loaded.selection().hasValues()) {
       throw notLoaded(Wanted.VALUES);
@@ -88,6 +89,10 @@ final class ReadSet {
     usesValues = true;
   }
 
+  /**
+   * Makes the condition cover versions. Throws {@link NotLoadedException} if the key's state was
+   * predicted instead of read.
+   */
   void useVersions() {
     if (loaded.isGuess()) {
       throw notLoaded(Wanted.VERSIONS);
@@ -101,7 +106,7 @@ final class ReadSet {
 
   /** Returns whether a legacy TTL has been read, and was found. */
   boolean hasLegacyTtl() {
-    return loaded.legacyTtl().filter(notes -> notes.ofMap().isExplicit()).isPresent();
+    return loaded.legacyTtl().filter(legacyTtl -> legacyTtl.ofMap().isExplicit()).isPresent();
   }
 
   Optional<LiveRecord> single() {
@@ -182,8 +187,9 @@ final class ReadSet {
     if (snapshot.leading().size() < count && !snapshot.isWholeMap()) {
       // Some fields may have expired while they were read, so ask for more than before.
       int loadedCount = loaded.selection().leadingCount();
-      boolean fewSuffice = Math.max(count - 1, loadedCount) < Wanted.SMALL_MAP.leadingCount();
-      throw notLoaded(fewSuffice ? Wanted.SMALL_MAP : Wanted.WHOLE_MAP);
+      boolean isSmallReadEnough =
+          Math.max(count - 1, loadedCount) < Wanted.SMALL_MAP.leadingCount();
+      throw notLoaded(isSmallReadEnough ? Wanted.SMALL_MAP : Wanted.WHOLE_MAP);
     }
   }
 

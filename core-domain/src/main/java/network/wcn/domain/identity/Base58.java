@@ -39,24 +39,24 @@ public final class Base58 {
       throw new IllegalArgumentException("text of " + text.length() + " characters is too long");
     }
     BigInteger value = BigInteger.ZERO;
-    int zeros = 0;
-    boolean leading = true;
+    int leadingZeros = 0;
+    boolean isInLeadingZeros = true;
     for (int i = 0; i < text.length(); i++) {
       int digit = ALPHABET.indexOf(text.charAt(i));
       if (digit < 0) {
         throw new IllegalArgumentException(
             "character " + (i + 1) + " ('" + text.charAt(i) + "') is not a base58 digit");
       }
-      leading &= digit == 0;
-      if (leading) {
-        zeros++;
+      isInLeadingZeros &= digit == 0;
+      if (isInLeadingZeros) {
+        leadingZeros++;
       }
       value = value.multiply(BASE).add(BigInteger.valueOf(digit));
     }
     byte[] magnitude = value.signum() == 0 ? new byte[0] : value.toByteArray();
-    int skip = magnitude.length > 0 && magnitude[0] == 0 ? 1 : 0;
-    byte[] decoded = new byte[zeros + magnitude.length - skip];
-    System.arraycopy(magnitude, skip, decoded, zeros, magnitude.length - skip);
+    int signBytes = magnitude.length > 0 && magnitude[0] == 0 ? 1 : 0;
+    byte[] decoded = new byte[leadingZeros + magnitude.length - signBytes];
+    System.arraycopy(magnitude, signBytes, decoded, leadingZeros, magnitude.length - signBytes);
     return Bytes.wrap(Arrays.copyOf(decoded, decoded.length));
   }
 }

@@ -23,6 +23,9 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
   private static final int IDENTITY = 0x00;
   private static final int SHA2_256 = 0x12;
 
+  /** A multihash begins with its code and its length, one byte each. */
+  private static final int MULTIHASH_HEADER_BYTES = 2;
+
   /**
    * Checks the multihash.
    *
@@ -74,9 +77,10 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
     return isEd25519 ? Optional.of(multihash.slice(keyOffset, multihash.size())) : Optional.empty();
   }
 
+  /** Validates a multihash, and returns where its digest begins. */
   private static int digestOffset(Bytes multihash) {
     // Valid codes and lengths fit in one varint byte; two bytes would not be minimal.
-    if (multihash.size() < 2) {
+    if (multihash.size() < MULTIHASH_HEADER_BYTES) {
       throw new IllegalArgumentException(
           "a multihash of " + multihash.size() + " bytes is truncated");
     }
@@ -88,12 +92,14 @@ public record PeerId(Bytes multihash) implements Comparable<PeerId> {
           case SHA2_256 -> 64;
           default -> throw new IllegalArgumentException("unknown multihash code " + code);
         };
-    if (length < 0 || length > maxDigestBytes || length != multihash.size() - 2) {
+    if (length < 0
+        || length > maxDigestBytes
+        || length != multihash.size() - MULTIHASH_HEADER_BYTES) {
       throw new IllegalArgumentException(
           "the multihash announces a digest of %d bytes, has %d and may have %d"
-              .formatted(length & 0xff, multihash.size() - 2, maxDigestBytes));
+              .formatted(length & 0xff, multihash.size() - MULTIHASH_HEADER_BYTES, maxDigestBytes));
     }
-    return 2;
+    return MULTIHASH_HEADER_BYTES;
   }
 
   @Override

@@ -33,7 +33,7 @@ import network.wcn.domain.operation.Refusal;
  * <p>The directory also stores the heartbeats that the nodes remember of other operators. They are
  * saved with each heartbeat, and returned in each reply.
  *
- * <p>Not thread-safe. Times in milliseconds are of a monotonic clock.
+ * <p>Not thread-safe. Times in milliseconds come from a monotonic clock.
  *
  * @see "docs/internals/consistency.md#duplicate-instances"
  */

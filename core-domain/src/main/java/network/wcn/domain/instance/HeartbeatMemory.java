@@ -10,7 +10,7 @@ import network.wcn.domain.identity.OperatorId;
 
 /**
  * The last heartbeat of each of the latest {@value HeartbeatWitness#MAX_RUNS} runs, by operator.
- * Not thread-safe. Times are of a monotonic clock.
+ * Not thread-safe. Times come from a monotonic clock.
  */
 final class HeartbeatMemory {
   private final Map<OperatorId, Map<Long, Entry>> byOperator = new LinkedHashMap<>();

@@ -37,7 +37,7 @@ import network.wcn.domain.membership.Migration;
  * to its node, and {@linkplain OwnershipCheck.Purpose#afterWaiting delay serving} while the
  * restored database {@linkplain HeartbeatResponse#mayBeOutdated may be outdated}.
  *
- * <p>Not thread-safe. Times are of a monotonic clock.
+ * <p>Not thread-safe. Times come from a monotonic clock.
  */
 public final class HeartbeatWitness {
   /** How many runs of one operator are remembered, and sent in one message. */
@@ -198,6 +198,7 @@ public final class HeartbeatWitness {
       peerReports.keySet().retainAll(membersOf(view));
     }
     for (Heartbeat heartbeat : unknown) {
+      // Accept the highest count that enough witnesses have reached.
       peerReports.values().stream()
           .flatMap(reportsByRun -> Stream.ofNullable(reportsByRun.get(heartbeat.run())))
           .sorted((a, b) -> Long.compare(b.heartbeat().count(), a.heartbeat().count()))

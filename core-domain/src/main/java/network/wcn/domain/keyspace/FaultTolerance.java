@@ -14,11 +14,13 @@ public record FaultTolerance(Level level, int toleratedFailures) {
   /** The state of an operator's copy of the data. */
   public enum Health {
     READY,
-    /** It takes part in quorums, but has missed writes, so it is not counted as a spare. */
+    /**
+     * The replica takes part in quorums, but has missed writes, so it is not counted as a spare.
+     */
     CATCHING_UP,
-    /** It accepts writes, but refuses reads of the shards that it lacks. */
+    /** The replica accepts writes, but refuses reads of the shards that it lacks. */
     REBUILDING,
-    /** It answers, but reports that it cannot serve. */
+    /** The replica answers, but reports that it cannot serve. */
     NOT_READY,
     UNREACHABLE;
 

@@ -56,6 +56,7 @@ public record Labels(String region, String organization) {
   }
 
   private static String folded(String name) {
+    // Removes invisible format characters (Cf), collapses white space (Z), and folds case.
     return Normalizer.normalize(name, Normalizer.Form.NFKC)
         .replaceAll("\\p{Cf}", "")
         .replaceAll("\\p{Z}+", " ")

@@ -42,6 +42,7 @@ public record MigrationPlan(Keyspace from, Keyspace to) {
     List<Integer> leavers = before.slots().stream().filter(slot -> !after.contains(slot)).toList();
     List<Integer> joiners = after.slots().stream().filter(slot -> !before.contains(slot)).toList();
     List<Integer> stayers = after.slots().stream().filter(before::contains).toList();
+    // Pair joiners with leavers first. The entries that follow supply the missing partners.
     List<Integer> receivers = Stream.of(joiners, stayers, joiners).flatMap(List::stream).toList();
     List<Integer> sources = Stream.of(leavers, before.slots()).flatMap(List::stream).toList();
     List<Copy> copies = new ArrayList<>();

@@ -26,10 +26,10 @@ import network.wcn.domain.keyspace.Placement.Member;
  */
 final class Spread {
   /** The overlap of a pair in one region: more than that of all ten pairs in one organization. */
-  private static final int REGION_PAIR = 16;
+  private static final int REGION_PAIR_COST = 16;
 
   private static final int UNREACHED = Integer.MAX_VALUE / 2;
-  private static final int NOBODY = -1;
+  private static final int NONE = -1;
 
   /** The size limit of the result cache. */
   private static final int MAX_CACHED = 1 << 17;
@@ -66,7 +66,7 @@ final class Spread {
   private List<Integer> kind(int member) {
     int organization = organizations[member];
     boolean isShared = Arrays.stream(organizations).filter(o -> o == organization).count() > 1;
-    return List.of(regions[member], isShared ? organization : NOBODY);
+    return List.of(regions[member], isShared ? organization : NONE);
   }
 
   /** Returns whether some best set contains the first {@code count} of {@code members}. */
@@ -90,7 +90,7 @@ final class Spread {
     int overlap = 0;
     for (int i = 1; i < count; i++) {
       for (int j = 0; j < i; j++) {
-        overlap += regions[members[i]] == regions[members[j]] ? REGION_PAIR : 0;
+        overlap += regions[members[i]] == regions[members[j]] ? REGION_PAIR_COST : 0;
         overlap += organizations[members[i]] == organizations[members[j]] ? 1 : 0;
       }
     }
@@ -157,8 +157,8 @@ final class Spread {
      * set, and back over one that was added.
      */
     private void findPaths() {
-      Arrays.setAll(regionCost, region -> inRegion[region] * REGION_PAIR);
-      Arrays.fill(regionVia, NOBODY);
+      Arrays.setAll(regionCost, region -> inRegion[region] * REGION_PAIR_COST);
+      Arrays.fill(regionVia, NONE);
       Arrays.fill(organizationCost, UNREACHED);
       boolean hasImproved = true;
       while (hasImproved) {
@@ -190,7 +190,7 @@ final class Spread {
       inOrganization[end]++;
       int added = organizationVia[end];
       isAdded[added] = true;
-      while (regionVia[regions[added]] != NOBODY) {
+      while (regionVia[regions[added]] != NONE) {
         int removed = regionVia[regions[added]];
         isAdded[removed] = false;
         added = organizationVia[organizations[removed]];

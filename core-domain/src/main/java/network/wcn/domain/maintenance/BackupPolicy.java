@@ -20,7 +20,7 @@ import network.wcn.domain.record.Retention;
  * is the sum of the gaps between successful backups, from it to the latest. Each gap is capped at a
  * day, or at the interval if that is longer, so a clock jump cannot expire all backups at once.
  *
- * @param interval from one success to the next backup, BACKUP_INTERVAL_SECS
+ * @param interval the time from one success to the next backup, BACKUP_INTERVAL_SECS
  * @param retentionDays how long completed backups are kept, BACKUP_RETENTION_DAYS; 0 or less keeps
  *     them forever
  * @see "docs/operate/backup.md#database-backups"
@@ -101,14 +101,14 @@ public record BackupPolicy(Duration interval, int retentionDays) {
    * their retention}, if later backups confirm their age.
    */
   public List<BackupRow> outdated(List<BackupRow> catalogue, Instant now) {
-    Duration maxStep = interval.compareTo(DAY) > 0 ? interval : DAY;
+    Duration maxGap = interval.compareTo(DAY) > 0 ? interval : DAY;
     List<BackupRow> successes = successes(catalogue);
     Duration age = Duration.ZERO;
     Set<BackupRow> confirmedOld = new HashSet<>();
     for (int i = successes.size() - 2; i >= 0; i--) {
-      Duration step =
+      Duration gap =
           Duration.between(successes.get(i).createdAt(), successes.get(i + 1).createdAt());
-      age = age.plusMillis(Math.clamp(step.toMillis(), 0, maxStep.toMillis()));
+      age = age.plusMillis(Math.clamp(gap.toMillis(), 0, maxGap.toMillis()));
       if (age.toDays() >= retentionDays) {
         confirmedOld.add(successes.get(i));
       }

@@ -16,7 +16,7 @@ import network.wcn.domain.identity.OperatorId;
  * @param keyspaceVersion unsigned 64 bits
  * @param migration the latest migration
  * @param maintenance the account that holds the maintenance permit
- * @param version of this view, unsigned 128 bits; grows by one per change
+ * @param version the version of this view, unsigned 128 bits; grows by one per change
  * @see "docs/internals/contract.md#the-view"
  */
 public record ContractView(

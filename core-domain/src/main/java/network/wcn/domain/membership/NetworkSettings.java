@@ -55,8 +55,8 @@ public record NetworkSettings(
   public NetworkSettings {
     Checks.range("maxOperatorDataBytes", maxOperatorDataBytes, 65_535);
     Checks.range("minOperators", minOperators, 255);
-    check("eventPropagationLatency", eventPropagationLatency);
-    check("clockSkew", clockSkew);
+    checkNotNegative("eventPropagationLatency", eventPropagationLatency);
+    checkNotNegative("clockSkew", clockSkew);
     Checks.range("migrationConcurrency", migrationConcurrency, 65_535);
     Checks.range("migrationTxBytesPerSecond", migrationTxBytesPerSecond, MAX_U32);
     Checks.range("migrationRxBytesPerSecond", migrationRxBytesPerSecond, MAX_U32);
@@ -163,7 +163,7 @@ public record NetworkSettings(
     return placement;
   }
 
-  private static void check(String name, Duration value) {
+  private static void checkNotNegative(String name, Duration value) {
     if (value.isNegative()) {
       throw new IllegalArgumentException(name + " must not be negative, got " + value);
     }

@@ -34,8 +34,8 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
    * Replaces the map's header. Its range writes are ordered before the edits of named fields.
    *
    * @param clearsFields whether all fields are deleted
-   * @param replacedExpiration present if all fields follow the change from this to {@code
-   *     expiration}
+   * @param replacedExpiration the map's previous expiration; present if a range write changes the
+   *     TTL of all fields
    */
   public record HeaderEdit(
       boolean isSet,

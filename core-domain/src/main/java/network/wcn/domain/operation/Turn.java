@@ -20,6 +20,9 @@ public record Turn(RecordVersion since, int holdMillis) {
   /** An older turn is ignored, because its client has given up. */
   private static final long MAX_AGE_SECONDS = 60;
 
+  /** A turn lasts this many times as long as the attempt that conflicted. */
+  private static final int HOLD_FACTOR = 3;
+
   public Turn {
     holdMillis = Math.clamp(holdMillis, 0, MAX_HOLD_MILLIS);
   }
@@ -29,8 +32,9 @@ public record Turn(RecordVersion since, int holdMillis) {
    * including its read.
    */
   public Turn afterLoss(long attemptNanos) {
-    return new Turn(
-        since, Math.clamp(3 * attemptNanos / 1_000_000, holdMillis / 2 + 1, MAX_HOLD_MILLIS));
+    long wantedMillis = HOLD_FACTOR * attemptNanos / 1_000_000;
+    int minMillis = holdMillis / 2 + 1;
+    return new Turn(since, Math.clamp(wantedMillis, minMillis, MAX_HOLD_MILLIS));
   }
 
   /** Returns whether {@code other} has to wait for this turn. */

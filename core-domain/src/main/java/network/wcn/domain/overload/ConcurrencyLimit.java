@@ -24,6 +24,9 @@ final class ConcurrencyLimit {
   private static final long SLACK_NANOS = 100_000_000;
   private static final long INITIAL_BASELINE_NANOS = 150_000_000;
 
+  /** Each round moves the baseline a quarter of the way to the median. */
+  private static final int BASELINE_SMOOTHING = 4;
+
   // A round lasts at least this long, and until as many operations have ended as ran at once.
   private static final long MIN_ROUND_NANOS = 100_000_000;
   private static final int MIN_ROUND_OPERATIONS = 16;
@@ -97,11 +100,15 @@ final class ConcurrencyLimit {
     return Math.max(1, samples[count / 2]);
   }
 
+  /**
+   * Updates the baseline and the limit after a round, and returns whether the round was too slow.
+   */
   private boolean adjust(long medianNanos, long nowNanos) {
     if (medianNanos < baselineNanos || peakRunning <= cost.minLimit) {
-      baselineNanos += (medianNanos - baselineNanos) / 4;
+      baselineNanos += (medianNanos - baselineNanos) / BASELINE_SMOOTHING;
     }
-    double headroom = (double) (2 * baselineNanos + SLACK_NANOS) / medianNanos;
+    long targetNanos = 2 * baselineNanos + SLACK_NANOS;
+    double headroom = (double) targetNanos / medianNanos;
     if (headroom >= MAX_INCREASE_FACTOR) {
       lastFastRoundNanos = nowNanos;
     }

@@ -22,7 +22,7 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
   private static final long TAG = 0x2b5d;
   private static final int SECONDS_BITS = 40;
   private static final int DETAIL_BITS = 10;
-  private static final int DEFAULT_TTL = 1_001;
+  private static final int DEFAULT_TTL_DETAIL = 1_001;
 
   /** Returns an expiration that is exact to the millisecond; its second is rounded up. */
   public static Expiration ofUnixMillis(long unixMillis) {
@@ -32,7 +32,7 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
 
   /** Returns an expiration that was imposed on a record because its writer did not set a TTL. */
   public static Expiration ofDefault(long unixSeconds) {
-    return new Expiration(unixSeconds).withDetail(DEFAULT_TTL);
+    return new Expiration(unixSeconds).withDetail(DEFAULT_TTL_DETAIL);
   }
 
   @Override
@@ -47,7 +47,7 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
 
   /** Returns whether this is known to come from {@link #ofDefault}. */
   public boolean isDefault() {
-    return detail() == DEFAULT_TTL;
+    return detail() == DEFAULT_TTL_DETAIL;
   }
 
   /** Returns whether this is known to come from {@link #ofUnixMillis}. */
@@ -74,7 +74,7 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
    */
   public int detail() {
     long detail = (unixSeconds >>> SECONDS_BITS) - (TAG << DETAIL_BITS);
-    return detail > 0 && detail <= DEFAULT_TTL ? (int) detail : 0;
+    return detail > 0 && detail <= DEFAULT_TTL_DETAIL ? (int) detail : 0;
   }
 
   /**
@@ -82,7 +82,7 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
    * range, or if this expiration is {@link #NEVER} or later.
    */
   public Expiration withDetail(int detail) {
-    return detail > 0 && detail <= DEFAULT_TTL && compareTo(NEVER) < 0
+    return detail > 0 && detail <= DEFAULT_TTL_DETAIL && compareTo(NEVER) < 0
         ? new Expiration((((TAG << DETAIL_BITS) | detail) << SECONDS_BITS) | unixSeconds())
         : new Expiration(unixSeconds());
   }

@@ -150,25 +150,25 @@ public record MapHeader(
 
   /** Returns the record that stores this header, or a tombstone if none is needed. */
   public StoredRecord toRecord(RecordVersion version) {
-    long neededSeconds =
+    long keepUntilSeconds =
         Math.max(
             isSet || expiration.isExplicit() ? expiration.unixSeconds() : 0,
             rangeVersion().isNone()
                 ? 0
                 : rangeVersion().unixSeconds() + RANGE_WRITE_RETENTION_SECONDS);
-    return neededSeconds == 0
+    return keepUntilSeconds == 0
         ? StoredRecord.tombstone(version)
-        : StoredRecord.value(encode(), new Expiration(neededSeconds), version);
+        : StoredRecord.value(encode(), new Expiration(keepUntilSeconds), version);
   }
 
   /**
    * Returns this header without the range writes whose results all replicas have long since stored.
    */
   public MapHeader withoutOldRangeWrites(long nowUnixSeconds) {
-    return rangeVersion().unixSeconds() + RANGE_WRITE_RETENTION_SECONDS > nowUnixSeconds
-            || (expiration.isExplicit() && ttlChange.isPresent())
-        ? this
-        : new MapHeader(isSet, expiration);
+    boolean isRecent =
+        rangeVersion().unixSeconds() + RANGE_WRITE_RETENTION_SECONDS > nowUnixSeconds;
+    boolean carriesMapTtl = expiration.isExplicit() && ttlChange.isPresent();
+    return isRecent || carriesMapTtl ? this : new MapHeader(isSet, expiration);
   }
 
   /** Returns the stored form. */
@@ -177,16 +177,16 @@ public record MapHeader(
         ByteBuffer.allocate(FIXED_BYTES + (ttlChange.isPresent() ? TTL_CHANGE_BYTES : 0))
             .put(FORMAT)
             .put((byte) ((isSet ? SET_FLAG : 0) | (ttlChange.isPresent() ? TTL_CHANGE_FLAG : 0)));
-    put(out, expiration);
+    writeExpiration(out, expiration);
     out.putLong(clearedAt.micros());
     ttlChange.ifPresent(change -> {
-      put(out.putLong(change.version.micros()), change.target);
-      put(out.putLong(change.since.micros()), change.original);
+      writeExpiration(out.putLong(change.version.micros()), change.target);
+      writeExpiration(out.putLong(change.since.micros()), change.original);
     });
     return Bytes.wrap(out.array());
   }
 
-  private static void put(ByteBuffer out, Expiration expiration) {
+  private static void writeExpiration(ByteBuffer out, Expiration expiration) {
     out.putLong(expiration.unixSeconds()).putShort((short) expiration.detail());
   }
 
@@ -201,20 +201,22 @@ public record MapHeader(
     if (encoded.size() != FIXED_BYTES + (hasChange ? TTL_CHANGE_BYTES : 0)) {
       return Optional.empty();
     }
-    Expiration expiration = expiration(in);
-    RecordVersion clearedAt = version(in);
+    Expiration expiration = readExpiration(in);
+    RecordVersion clearedAt = readVersion(in);
     Optional<TtlChange> change =
         hasChange
-            ? Optional.of(new TtlChange(version(in), expiration(in), version(in), expiration(in)))
+            ? Optional.of(
+                new TtlChange(
+                    readVersion(in), readExpiration(in), readVersion(in), readExpiration(in)))
             : Optional.empty();
     return Optional.of(new MapHeader((flags & SET_FLAG) != 0, expiration, clearedAt, change));
   }
 
-  private static Expiration expiration(ByteBuffer in) {
+  private static Expiration readExpiration(ByteBuffer in) {
     return new Expiration(in.getLong()).withDetail(in.getShort());
   }
 
-  private static RecordVersion version(ByteBuffer in) {
+  private static RecordVersion readVersion(ByteBuffer in) {
     return new RecordVersion(in.getLong());
   }
 }

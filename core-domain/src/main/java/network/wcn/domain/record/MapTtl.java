@@ -26,7 +26,10 @@ public final class MapTtl {
 
   private MapTtl() {}
 
-  /** Returns the key of the map whose notes are at {@code key}, if any. Notes have no notes. */
+  /**
+   * Returns the key of the map whose notes are at {@code key}, if any. A note cannot have notes of
+   * its own.
+   */
   public static Optional<Bytes> mapOfNote(Bytes key) {
     return key.startsWith(NOTE_PREFIX)
         ? Optional.of(key.slice(NOTE_PREFIX.size(), key.size()))

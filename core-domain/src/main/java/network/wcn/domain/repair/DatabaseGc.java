@@ -58,7 +58,7 @@ public final class DatabaseGc {
   /**
    * Starts at an uptime of 0.
    *
-   * @param generation must differ from all earlier ones; the time in microseconds will do
+   * @param generation must differ from all earlier ones, as the current time in microseconds does
    */
   public DatabaseGc(GcState saved, long generation) {
     this.state = saved;

@@ -21,10 +21,7 @@ import java.util.List;
  * @see "docs/deploy/mixed-networks.md#missed-writes"
  */
 public final class HintQueue<W> {
-  /**
-   * Far below a day, for which the database keeps the tombstone of a delete that followed the
-   * hinted write.
-   */
+  /** Far below the tombstone TTL of a day, so that a hint cannot undo a later delete. */
   public static final Duration MAX_AGE = Duration.ofHours(3);
 
   private final long maxBytes;
@@ -35,7 +32,10 @@ public final class HintQueue<W> {
   /** A write, and the time at which the database missed it, by a monotonic clock. */
   public record Hint<W>(W write, long sizeBytes, long missedNanos) {}
 
-  /** {@code onDropped} runs for each hint that is dropped for its age or for lack of room. */
+  /**
+   * Creates an empty queue. {@code onDropped} runs for each hint that is dropped for its age or for
+   * lack of room.
+   */
   public HintQueue(long maxBytes, Runnable onDropped) {
     this.maxBytes = maxBytes;
     this.onDropped = onDropped;

@@ -15,8 +15,8 @@ import network.wcn.domain.Backoff;
  * the results into the database's {@link RepairHistory}.
  *
  * <p>Only the node that holds the database's lease runs sessions. It reports the history with each
- * check-in, and starts over from the database's copy when it loses the lease or the generation
- * changes.
+ * check-in, and starts over from the database's copy when it loses the lease or the {@linkplain
+ * DatabaseGc generation} changes.
  *
  * <p>A database that may have missed writes is compared with all peers at full speed. After that,
  * each peer is due every 12 hours, and sessions use a fifth of one thread. The session that has
@@ -108,8 +108,8 @@ public final class RepairDriver {
     lease = Optional.of(status).filter(RepairReply.Status::isCallerLeader);
     attemptsByPeer
         .values()
-        .forEach(each ->
-            each.session.ifPresent(
+        .forEach(attempts ->
+            attempts.session.ifPresent(
                 session -> session.updateOwnGcHorizon(status.gcHorizonSeconds())));
     history = history.validFor(neighbours, nowUnixSeconds);
     updateCaughtUp();
@@ -130,7 +130,9 @@ public final class RepairDriver {
     if (lease.isEmpty() || history.caughtUpGeneration() == generation()) {
       return;
     }
-    if (neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy())
+    boolean hasFetchedFromMajority =
+        neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy());
+    if (hasFetchedFromMajority
         || (neighbours.haveQuorum(this::isDone)
             && reachablePeers.stream().allMatch(this::isDone))) {
       history = history.withCaughtUp(generation());

@@ -16,8 +16,9 @@ import network.wcn.domain.record.Retention;
  *
  * <p>A <em>round</em> ends when the database has again been found in sync with a majority of each
  * shard's replicas, which happens at most every 12 hours. A peer that misses a week of rounds is
- * <em>given up</em>: GC no longer waits for it. Rounds need a majority, so neither a clock nor a
- * single peer can cause that, and an outage of the whole network counts as one round.
+ * <em>given up</em>: GC no longer waits for it. Rounds need a majority, so neither a wrong clock
+ * nor a single peer can make GC give up a peer, and an outage of the whole network counts as one
+ * round.
  *
  * <p>Being in sync includes having fetched all of the peer's records. So a database that purges a
  * tombstone without waiting for a peer can always {@linkplain #completeSeconds vouch} that the
@@ -139,7 +140,7 @@ public record RepairHistory(
    * consists of the database and the peers that it has fetched from.
    *
    * @param primaryVersion the version of the keyspace in force
-   * @param replicas of the shard in that keyspace, including this database
+   * @param replicas the shard's replicas in that keyspace, including this database
    */
   long completeSeconds(long primaryVersion, ReplicaSet replicas) {
     if (primaryVersion != primaryVersion(keyspaceVersion, isMigrating)) {
@@ -242,7 +243,7 @@ public record RepairHistory(
     if (!neighbours.haveQuorum(isInSync)) {
       return next;
     }
-    long synced =
+    long syncedSeconds =
         peers.keySet().stream()
             .filter(isInSync::test)
             .mapToLong(other -> next.peer(other).syncedSeconds())
@@ -250,7 +251,7 @@ public record RepairHistory(
             .orElseThrow();
     return next.mapPeers(
         (unused, peer) -> peer.confirmedSeconds >= dueSeconds ? peer : peer.afterMissedRound(),
-        synced);
+        syncedSeconds);
   }
 
   /** Returns this history with the results of all peers replaced. */
@@ -269,10 +270,10 @@ public record RepairHistory(
         keyspaceVersion, isMigrating, peers, roundSeconds, caughtUpGeneration, bytes);
   }
 
-  private RepairHistory mapPeers(BiFunction<Integer, Peer, Peer> change, long round) {
+  private RepairHistory mapPeers(BiFunction<Integer, Peer, Peer> change, long newRoundSeconds) {
     SortedMap<Integer, Peer> next = new TreeMap<>(peers);
     next.replaceAll(change);
     return new RepairHistory(
-        keyspaceVersion, isMigrating, next, round, caughtUpGeneration, heldBytes);
+        keyspaceVersion, isMigrating, next, newRoundSeconds, caughtUpGeneration, heldBytes);
   }
 }

@@ -40,6 +40,9 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
   /** The size of a record's header and namespace, roughly. */
   private static final int OVERHEAD_BYTES = 60;
 
+  /** A request may ask for a page of at most this many times the usual size. */
+  private static final int MAX_SCALE = 2;
+
   /**
    * Returns whether repair covers this record. Paxos ballots and the nodes' own records differ
    * between replicas by design. Very long keys are excluded because a range with such bounds would
@@ -54,7 +57,7 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
   /** Returns the hashes of the first page of the requested range. */
   public RepairReply.Hashes hash(RepairRequest.Hash request) {
     long now = request.nowUnixSeconds();
-    int scale = Math.clamp(request.scale(), 1, 2);
+    int scale = Math.clamp(request.scale(), 1, MAX_SCALE);
     Page page = new Page(scale * pageRecords, scale * MAX_HASHED_BYTES);
     Map<Integer, Long> sums = new HashMap<>();
     LongSummaryStatistics heldTombstoneBytes = new LongSummaryStatistics();
@@ -84,9 +87,16 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     List<RepairReply.Row> rows = new ArrayList<>();
     walk(
         request.range(),
-        (key, record) ->
-            !buckets.contains(bucketOf(key))
-                || (page.add(key, record) && rows.add(new RepairReply.Row(key, record))));
+        (key, record) -> {
+          if (!buckets.contains(bucketOf(key))) {
+            return true;
+          }
+          boolean fits = page.add(key, record);
+          if (fits) {
+            rows.add(new RepairReply.Row(key, record));
+          }
+          return fits;
+        });
     return new RepairReply.Rows(rows, page.cutAt.isPresent());
   }
 

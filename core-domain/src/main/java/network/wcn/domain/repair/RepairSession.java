@@ -28,8 +28,8 @@ import network.wcn.domain.replication.StorageResponse;
  *
  * <p>If only one side has an old value, the other has either missed the write or purged the value's
  * tombstone. A quorum read resolves this <em>dispute</em>, and also removes the value if it was
- * deleted. This is how a given-up replica loses its stale values, while it serves and even on a
- * full disk.
+ * deleted. This also removes the stale values of a replica that was absent for so long that GC
+ * stopped waiting for it. That replica keeps serving meanwhile, and its disk may be full.
  *
  * <p>After a failed step, the next one resumes at the same place. That can be weeks later, when GC
  * has advanced without the peer. So a record is stored in the same step that reads it, and is
@@ -38,6 +38,12 @@ import network.wcn.domain.replication.StorageResponse;
  * <p>Not thread-safe.
  */
 public final class RepairSession {
+
+  /** Multiples of the page size. Our page may be larger, so that it usually covers the peer's. */
+  private static final int PEER_PAGE_SCALE = 1;
+
+  private static final int OWN_PAGE_SCALE = 2;
+
   /** What the caller has to do next: send a request, or handle the result of the step. */
   public sealed interface Effect {}
 
@@ -90,7 +96,7 @@ public final class RepairSession {
   private final Deque<Dispute> disputes = new ArrayDeque<>();
 
   /** Empty until the peer has accepted the session. */
-  private Optional<RecordRepair> rule = Optional.empty();
+  private Optional<RecordRepair> repairRule = Optional.empty();
 
   private long peerGcHorizonSeconds;
 
@@ -125,7 +131,7 @@ public final class RepairSession {
 
   /** Starts a bounded piece of work, which sends at most three requests, one at a time. */
   public Effect step(long nowUnixSeconds) {
-    if (rule.isEmpty()) {
+    if (repairRule.isEmpty()) {
       return ask(
           peer, new RepairRequest.Begin(nowUnixSeconds), reply -> onBegin(reply, nowUnixSeconds));
     }
@@ -137,11 +143,12 @@ public final class RepairSession {
               .toList());
     }
     if (pendingRead.isPresent()) {
-      return fetchRows(pendingRead.get(), rule.get());
+      return fetchRows(pendingRead.get(), repairRule.get());
     }
     return remainingRange.isPresent()
-        ? compareHashes(remainingRange.get(), rule.get())
-        : new Step.Finished(rule.get().nowUnixSeconds(), hasFetchedAll, isPeerConfirmed, heldBytes);
+        ? compareHashes(remainingRange.get(), repairRule.get())
+        : new Step.Finished(
+            repairRule.get().nowUnixSeconds(), hasFetchedAll, isPeerConfirmed, heldBytes);
   }
 
   /** Handles the reply to the latest {@link Ask}. */
@@ -161,7 +168,7 @@ public final class RepairSession {
       return peerFailure(reply);
     }
     peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
-    rule =
+    repairRule =
         Optional.of(
             new RecordRepair(now, Math.clamp(ownGcHorizonSeconds, peerGcHorizonSeconds, now)));
     remainingRange = Optional.of(RepairRange.allOf(neighbours.sharedWith(peer)));
@@ -169,27 +176,27 @@ public final class RepairSession {
   }
 
   /** Asks the peer to hash its next page, and then our database to hash the same range. */
-  private Ask compareHashes(RepairRange rest, RecordRepair repair) {
+  private Ask compareHashes(RepairRange remaining, RecordRepair repair) {
     return ask(
         peer,
-        hashRequest(rest, 1, repair),
+        hashRequest(remaining, PEER_PAGE_SCALE, repair),
         reply ->
             reply instanceof RepairReply.Hashes theirs
-                    && theirs.cutAt().stream().allMatch(rest.keys())
+                    && theirs.cutAt().stream().allMatch(remaining.keys())
                 ? ask(
                     neighbours.ownSlot(),
-                    hashRequest(rest.cutAt(theirs.cutAt()), 2, repair),
-                    ownReply -> onHashes(rest, theirs, ownReply))
+                    hashRequest(remaining.cutAt(theirs.cutAt()), OWN_PAGE_SCALE, repair),
+                    ownReply -> onHashes(remaining, theirs, ownReply))
                 : peerFailure(reply));
   }
 
-  private Step onHashes(RepairRange rest, RepairReply.Hashes theirs, RepairReply ownReply) {
+  private Step onHashes(RepairRange remaining, RepairReply.Hashes theirs, RepairReply ownReply) {
     if (!(ownReply instanceof RepairReply.Hashes ours)) {
       return failure(ownReply);
     }
     // If our page ends earlier, the peer's sums cover more records. That only makes more
     // buckets differ.
-    RepairRange page = rest.cutAt(theirs.cutAt()).cutAt(ours.cutAt());
+    RepairRange page = remaining.cutAt(theirs.cutAt()).cutAt(ours.cutAt());
     List<Integer> buckets =
         Stream.concat(ours.sums().keySet().stream(), theirs.sums().keySet().stream())
             .filter(bucket -> !Objects.equals(ours.sums().get(bucket), theirs.sums().get(bucket)))
@@ -197,8 +204,8 @@ public final class RepairSession {
             .toList();
     pendingRead =
         Optional.of(new RepairRequest.Read(page, buckets)).filter(unused -> !buckets.isEmpty());
-    remainingRange = page.until().map(rest::startingAfter);
-    heldBytes += ours.heldBytes() * neighbours.shards().count() / rest.shards().count();
+    remainingRange = page.until().map(remaining::startingAfter);
+    heldBytes += ours.heldBytes() * neighbours.shards().count() / remaining.shards().count();
     return new Step.Advanced(new RepairProgress(Math.max(ours.records(), theirs.records()), 0));
   }
 

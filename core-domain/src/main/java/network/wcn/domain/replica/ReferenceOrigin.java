@@ -30,10 +30,10 @@ public record ReferenceOrigin(ShardSet shards, long untilSeconds) {
 
   /** Returns the origin of shards that were copied at the given time. */
   public static ReferenceOrigin of(ShardSet copied, long unixSeconds) {
-    return new ReferenceOrigin(copied, endOfCopyAt(unixSeconds));
+    return new ReferenceOrigin(copied, untilSecondsOfCopyAt(unixSeconds));
   }
 
-  private static long endOfCopyAt(long unixSeconds) {
+  private static long untilSecondsOfCopyAt(long unixSeconds) {
     return Math.ceilDiv(unixSeconds, PRECISION_SECONDS) * PRECISION_SECONDS
         + Retention.TOMBSTONE_TTL_SECONDS;
   }
@@ -68,6 +68,7 @@ public record ReferenceOrigin(ShardSet shards, long untilSeconds) {
    * future.
    */
   public ReferenceOrigin copiedNoLaterThan(long nowUnixSeconds) {
-    return new ReferenceOrigin(shards, Math.min(untilSeconds, endOfCopyAt(nowUnixSeconds)));
+    return new ReferenceOrigin(
+        shards, Math.min(untilSeconds, untilSecondsOfCopyAt(nowUnixSeconds)));
   }
 }

@@ -89,10 +89,9 @@ public final class Replica {
   private final MissingShards unreadableShards;
 
   /**
-   * The access state.
+   * Whether requests may reach the database, as decided by the latest ownership check.
    *
-   * @param run the database {@linkplain DatabaseInstance run} that judged the latest ownership
-   *     check
+   * @param run the database {@linkplain DatabaseInstance run} that judged that check
    * @param untilMillis when a database's refusal expires, unless its cause is seen again
    */
   private record Access(ReplicaPhase phase, long run, long untilMillis) {
@@ -102,7 +101,7 @@ public final class Replica {
   }
 
   /**
-   * The data state.
+   * Which shards the database holds completely.
    *
    * @param keyspaceVersion the version that all requests so far have carried; present only in
    *     UNDECIDED
@@ -155,13 +154,14 @@ public final class Replica {
    * Returns the state of a database that starts from its saved files. It serves without waiting for
    * an ownership check, because nodes of the reference send none.
    */
-  public static Replica saved(ReplicaPhase data, MissingShards missing, DroppedShards dropped) {
-    boolean isNew = data == NEW && missing.shards().equals(ShardSet.ALL);
+  public static Replica saved(
+      ReplicaPhase dataPhase, MissingShards missing, DroppedShards dropped) {
+    boolean isNew = dataPhase == NEW && missing.shards().equals(ShardSet.ALL);
     return new Replica(
         new Access(CLAIMED, DatabaseInstance.NO_RUN, Long.MAX_VALUE),
         WRITABLE,
         new Contents(
-            isNew ? NEW : phaseWith(missing, data), missing, dropped, OptionalLong.empty()));
+            isNew ? NEW : phaseWith(missing, dataPhase), missing, dropped, OptionalLong.empty()));
   }
 
   /**

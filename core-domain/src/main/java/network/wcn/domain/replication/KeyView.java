@@ -37,13 +37,16 @@ public record KeyView(
    */
   public static final long JUST_EXPIRED_SECONDS = 10;
 
+  /** This many records count as part of a response's fixed overhead. */
+  private static final int RECORDS_IN_FIXED_OVERHEAD = 3;
+
   /** Why the scan for leading fields has ended. */
   public enum End {
-    /** It has found as many as were wanted, which may be none. */
+    /** The scan has found as many as were wanted, which may be none. */
     ENOUGH,
     /** The map has no further live field. */
     END_OF_MAP,
-    /** It has skipped too many deleted or expired fields. */
+    /** The scan has skipped too many deleted or expired fields. */
     GAVE_UP
   }
 
@@ -119,7 +122,9 @@ public record KeyView(
 
   /** Returns the approximate size of a response with this view, without its fixed overhead. */
   public long sizeBytes() {
-    long size = Math.max(0L, named.size() + leading.size() - 3) * KeySelection.FIELD_OVERHEAD_BYTES;
+    long size =
+        Math.max(0L, named.size() + leading.size() - RECORDS_IN_FIXED_OVERHEAD)
+            * KeySelection.FIELD_OVERHEAD_BYTES;
     for (Optional<StoredRecord> record : named) {
       size += record.map(stored -> stored.payload().size()).orElse(0);
     }

@@ -59,8 +59,9 @@ public final class ReadLatency {
   }
 
   /**
-   * Returns how long {@code read} waits for this replica until others are asked. Reads of maps take
-   * longer, above all under load, when asking five replicas instead of three would hurt most.
+   * Returns how long {@code read} waits for this replica until others are asked. Reads of maps get
+   * a longer delay. They slow down most under load, which is also when extra requests do the most
+   * harm.
    */
   Duration hedgeDelay(Operation.Read read, long roundTripNanos) {
     long nanos = hedgeDelayNanos(expectedNanos(roundTripNanos));

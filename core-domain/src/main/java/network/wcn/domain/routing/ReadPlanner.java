@@ -18,6 +18,9 @@ public final class ReadPlanner {
    */
   private static final long COLD_REPLICA_NANOS = 30_000_000;
 
+  /** Makes Paxos ballots ask the same majority each time, and never all replicas at once. */
+  private static final IntSupplier FIXED_TURN = () -> 1;
+
   private ReadPlanner() {}
 
   /**
@@ -29,11 +32,10 @@ public final class ReadPlanner {
   public static ReadPlan plan(
       Operation operation, List<Integer> replicas, Routes<?> routes, IntSupplier nextTurn) {
     if (operation instanceof Operation.CompareAndSet conditional) {
-      // Ballots ask the same majority each time, and never all at once.
-      return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> 1);
+      return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, FIXED_TURN);
     }
     if (operation instanceof Operation.OfKey atomic) {
-      IntSupplier turn = atomic.isConditional() ? () -> 1 : nextTurn;
+      IntSupplier turn = atomic.isConditional() ? FIXED_TURN : nextTurn;
       return plan(ReadLatency.comparableTo(atomic), replicas, routes, turn);
     }
     if (!(operation instanceof Operation.Read read)) {

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If no node of that operator is connected, the call goes in the same way to another
  *       operator, which forwards it. Up to {@value #MAX_FORWARDERS} are tried.
  *   <li>Each operator gets its {@link OperatorRoute#timeout} and {@value #ROUND_TRIPS} round trips,
- *       but no time beyond the caller's deadline. A time-out ends the call. It counts against a
- *       forwarder, and not against a node.
+ *       but no time beyond the caller's deadline. A time-out ends the call. A forwarder that times
+ *       out is marked as failed, but a node is not.
  * </ol>
  *
  * <pre>
@@ -48,6 +48,8 @@ public final class ReplicaCall<N> {
   private static final long CLIENT_NANOS_PER_BYTE = 1_000;
 
   private static final int MAX_FORWARDERS = 2;
+
+  private static final int NO_SLOT = -1;
 
   /** What the caller has to do next. */
   public sealed interface Step<N> {
@@ -116,7 +118,7 @@ public final class ReplicaCall<N> {
   /** Returns a call that is never forwarded, such as one that is made for another caller. */
   public static <N> ReplicaCall<N> withoutForwarding(
       OperatorRoute<N> operator, long deadlineNanos) {
-    return new ReplicaCall<>(operator, null, -1, deadlineNanos, 0);
+    return new ReplicaCall<>(operator, /* routes= */ null, NO_SLOT, deadlineNanos, 0);
   }
 
   /**
@@ -226,7 +228,7 @@ public final class ReplicaCall<N> {
 
   /** Returns the connected operators that this call has not tried, nearest first. */
   private List<Integer> forwarderCandidates(ForwardingRoutes<N> routes) {
-    int ownSlot = routes.ownSlot().orElse(-1);
+    int ownSlot = routes.ownSlot().orElse(NO_SLOT);
     // Each round trip is read once, because it may change during the sort.
     return routes
         .slots()

@@ -103,7 +103,10 @@ public record SwitchState(Direction direction, Phase phase) {
         && newSide() == Side.REFERENCE;
   }
 
-  /** Returns the write that brings a value to the reference; nothing for other records. */
+  /**
+   * Returns the write that copies a value to the reference database, or empty if the record has no
+   * value.
+   */
   public static Optional<Operation.Write> copyOf(RecordKey key, StoredRecord record) {
     return record.header().kind() == PayloadKind.VALUE
         ? Optional.of(

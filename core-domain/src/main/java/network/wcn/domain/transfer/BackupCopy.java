@@ -67,9 +67,9 @@ public final class BackupCopy {
     BackupCopy backup = new BackupCopy();
     for (ShardId shard : shards.stream().toList()) {
       ReplicaSet replicas = keyspace.replicas(shard);
-      List<Integer> asked =
+      List<Integer> sourceSlots =
           replicas.slots().stream().filter(slot -> !failed.contains(slot)).toList();
-      if (asked.size() < replicas.majority()) {
+      if (sourceSlots.size() < replicas.majority()) {
         return Optional.empty();
       }
       ShardTransfer transfer =
@@ -79,13 +79,14 @@ public final class BackupCopy {
               replicas.slots(),
               ShardTransfer.Purpose.JOIN);
       Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
-      for (int slot : asked) {
+      for (int slot : sourceSlots) {
         vouched.put(new ShardCopy.Pass.Copy(slot), vouchedSeconds.applyAsLong(slot, shard));
       }
       backup.copies.put(
           shard,
-          new ShardCopy(new TransferSchedule.Attempt(0, transfer, asked), vouched, nowUnixSeconds));
-      for (int slot : asked) {
+          new ShardCopy(
+              new TransferSchedule.Attempt(0, transfer, sourceSlots), vouched, nowUnixSeconds));
+      for (int slot : sourceSlots) {
         backup.sources.computeIfAbsent(
             slot, unused -> shards.filter(each -> keyspace.replicas(each).contains(slot)));
       }

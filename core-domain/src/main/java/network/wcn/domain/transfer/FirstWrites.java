@@ -19,8 +19,8 @@ import network.wcn.domain.replica.ReplicaEvent;
  *
  * <ul>
  *   <li>another replica holds a record, so the network is not new;
- *   <li>another replica keeps refusing probes, as replicas of the reference do, which serve reads
- *       from the start;
+ *   <li>another replica keeps refusing probes, so it probably runs the reference, which serves
+ *       reads from the start;
  *   <li>the node's database is complete, and so is every other reachable replica.
  * </ul>
  *
@@ -38,7 +38,7 @@ public final class FirstWrites {
    */
   private Optional<TransferSources> otherReplicas = Optional.empty();
 
-  /** {@code scope} is all shards, except in tests of small networks. */
+  /** Creates the check. {@code scope} is all shards, except in tests of small networks. */
   public FirstWrites(ShardSet scope, Consumer<ReplicaEvent> eventSink) {
     this.scope = scope;
     this.eventSink = eventSink;
@@ -94,6 +94,6 @@ public final class FirstWrites {
     return others.holdAnyData()
         || others.stream().anyMatch(TransferSource::keepsRefusing)
         || (isDatabaseComplete
-            && others.stream().allMatch(source -> source.isEmpty() || source.isAway()));
+            && others.stream().allMatch(source -> source.isEmpty() || source.isUnavailable()));
   }
 }

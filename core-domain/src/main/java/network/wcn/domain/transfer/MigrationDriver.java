@@ -35,44 +35,45 @@ import network.wcn.domain.transfer.TransferSchedule.Finding;
  * still missing. It drops shards only with a {@link ViewConfirmation}.
  *
  * <p>This class is deterministic and does no I/O. The caller runs the effects that {@link #next}
- * returns, and reports their results through the other methods. Not thread-safe.
+ * returns, and reports their results through the other methods. All times and intervals are in
+ * nanoseconds. Not thread-safe.
  *
  * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
  */
 public final class MigrationDriver {
-  private static final long SECOND = 1_000_000_000L;
+  private static final long SECOND_NANOS = 1_000_000_000L;
 
   /** How often progress is saved. */
-  static final long SAVE_INTERVAL = 5 * SECOND;
+  static final long SAVE_INTERVAL = 5 * SECOND_NANOS;
 
   /**
    * How long to wait after claiming the work before checking whether another node has claimed it
    * too.
    */
-  static final long CLAIM_RECHECK_DELAY = 2 * SECOND;
+  static final long CLAIM_RECHECK_DELAY = 2 * SECOND_NANOS;
 
   /** How often the database is asked whether it has lost data. */
-  static final long CHECK_INTERVAL = 10 * SECOND;
+  static final long CHECK_INTERVAL = 10 * SECOND_NANOS;
 
   /**
    * The delay between deleting stale shards and copying them. By then, any write that the deletion
    * removed has either reached the source replicas or will never be acknowledged.
    */
-  static final long DELAY_AFTER_CLEANING = 5 * SECOND;
+  static final long DELAY_AFTER_CLEANING = 5 * SECOND_NANOS;
 
   /** How long the shards that an operator gave up are kept. */
-  static final long GIVEN_UP_RETENTION = 3_600 * SECOND;
+  static final long GIVEN_UP_RETENTION = 3_600 * SECOND_NANOS;
 
-  private static final long MAX_BACKOFF = 60 * SECOND;
+  private static final long MAX_BACKOFF_NANOS = 60 * SECOND_NANOS;
   private static final Backoff BACKOFF =
-      new Backoff(Duration.ofSeconds(1), Duration.ofNanos(MAX_BACKOFF));
+      new Backoff(Duration.ofSeconds(1), Duration.ofNanos(MAX_BACKOFF_NANOS));
 
   /** How many shards are copied at once where the network sets no limit. */
   private static final int MAX_MIGRATION_COPIES = 64;
 
   private final TransferState progress;
   private final ViewConfirmation confirmation = new ViewConfirmation();
-  private final boolean signs;
+  private final boolean hasSigningKey;
   private final Function<ClusterView, OptionalInt> ownSlot;
   private final ShardSet scope;
   private Optional<ClusterView> view = Optional.empty();
@@ -80,14 +81,14 @@ public final class MigrationDriver {
   private boolean isClockWrong;
 
   /** The step in progress, whose result has not been reported yet. */
-  private Optional<MigrationEffect.Step> step = Optional.empty();
+  private Optional<MigrationEffect.Step> pendingStep = Optional.empty();
 
   private long nextCheckAt = Long.MIN_VALUE;
 
   /** How many shards the database refused to read when it was last asked. */
   private int unreadableShardCount = ShardId.COUNT;
 
-  /** The assignment that the database was last told, or is being told. */
+  /** The shard assignment last sent to the database, which may not have acknowledged it yet. */
   private Optional<Assignment> announced = Optional.empty();
 
   private long loadedAt;
@@ -106,15 +107,18 @@ public final class MigrationDriver {
    * Creates a driver that has not seen a cluster view yet.
    *
    * @param self this node
-   * @param signs whether this node has the operator's signing key. Only such a node takes part in
-   *     migrations and removes shards
+   * @param hasSigningKey whether this node has the operator's signing key. Only such a node takes
+   *     part in migrations and removes shards
    * @param ownSlot finds the slot of this node's operator in a view
    * @param scope all shards, except in tests of small networks
    */
   public MigrationDriver(
-      PeerId self, boolean signs, Function<ClusterView, OptionalInt> ownSlot, ShardSet scope) {
+      PeerId self,
+      boolean hasSigningKey,
+      Function<ClusterView, OptionalInt> ownSlot,
+      ShardSet scope) {
     this.progress = new TransferState(self);
-    this.signs = signs;
+    this.hasSigningKey = hasSigningKey;
     this.ownSlot = ownSlot;
     this.scope = scope;
   }
@@ -148,9 +152,11 @@ public final class MigrationDriver {
    * @throws InvariantException if the driver would make an illegal transition
    */
   public List<MigrationEffect> next(long nowUnixNanos) {
-    if (nowUnixNanos < lastCallAt - SECOND
-        || Math.max(nextStepAt, nextCheckAt) > nowUnixNanos + MAX_BACKOFF) {
-      // The clock was set back, so times planned with the old clock are too far away.
+    boolean wasClockSetBack =
+        nowUnixNanos < lastCallAt - SECOND_NANOS
+            || Math.max(nextStepAt, nextCheckAt) > nowUnixNanos + MAX_BACKOFF_NANOS;
+    if (wasClockSetBack) {
+      // Times planned with the old clock are too far away.
       nextStepAt = Long.MIN_VALUE;
       nextCheckAt = Long.MIN_VALUE;
       schedule = Optional.empty();
@@ -163,18 +169,18 @@ public final class MigrationDriver {
     }
     OperatorShards ownShards = new OperatorShards(view.orElseThrow(), slot.getAsInt(), scope);
     List<MigrationEffect> effects = new ArrayList<>();
-    if (step.isEmpty() && nowUnixNanos >= Math.min(nextStepAt, nextCheckAt)) {
-      step = nextStep(ownShards, nowUnixNanos);
-      step.ifPresent(effects::add);
+    if (pendingStep.isEmpty() && nowUnixNanos >= Math.min(nextStepAt, nextCheckAt)) {
+      pendingStep = nextStep(ownShards, nowUnixNanos);
+      pendingStep.ifPresent(effects::add);
     }
     ContractView contract = view.orElseThrow().contract();
     long version = contract.keyspaceVersion();
     boolean mayBeNewNetwork = ReferenceCallCounts.mayBeNewNetwork(contract);
     if (advance(nowUnixNanos) == MigrationState.COPYING) {
-      for (TransferSchedule.Probe probe : planned().nextProbes(nowUnixNanos)) {
+      for (TransferSchedule.Probe probe : currentSchedule().nextProbes(nowUnixNanos)) {
         effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork));
       }
-      planned()
+      currentSchedule()
           .next(nowUnixNanos)
           .forEach(attempt -> effects.add(new MigrationEffect.Copy(scheduleId, attempt, version)));
     }
@@ -212,17 +218,19 @@ public final class MigrationDriver {
     }
     if (progress.isBehind()
         || progress.otherDriver(now).isPresent()
-        || (progress.isMigrating() && !signs)) {
+        || (progress.isMigrating() && !hasSigningKey)) {
       return MigrationState.STANDING_BY;
     }
     if (!progress.isOurs()) {
       return MigrationState.CLAIMING;
     }
     TransferRecord record = progress.record();
-    if (signs && !record.isClean() && (progress.isMigrating() || isRemovalDue(record, now))) {
+    if (hasSigningKey
+        && !record.isClean()
+        && (progress.isMigrating() || isRemovalDue(record, now))) {
       return MigrationState.CLEANING;
     }
-    if (shards().isCopying() && planned().isComplete() && now >= copyStart()) {
+    if (shards().isCopying() && currentSchedule().isComplete() && now >= copyStart()) {
       return MigrationState.REPORTING;
     }
     if (!shards().isCopying() && !progress.isRebuilding()) {
@@ -233,8 +241,9 @@ public final class MigrationDriver {
   }
 
   /**
-   * Returns whether to drop the shards that moved away. A safe block may take hours, which must not
-   * delay a rebuild.
+   * Returns whether to drop the shards that moved away. Dropping waits until the keyspace change is
+   * in a block that is safe from chain reorganization. That may take hours, so a rebuild goes
+   * first.
    */
   private boolean isRemovalDue(TransferRecord record, long now) {
     return now - record.since() >= GIVEN_UP_RETENTION
@@ -287,7 +296,8 @@ public final class MigrationDriver {
    * Another node may have seen a later migration since the record was read.
    */
   private Optional<MigrationEffect.Step> ifRecordIsFresh(MigrationEffect.Step change, long now) {
-    return Optional.of(Math.abs(now - loadedAt) <= SECOND ? change : new MigrationEffect.Load());
+    return Optional.of(
+        Math.abs(now - loadedAt) <= SECOND_NANOS ? change : new MigrationEffect.Load());
   }
 
   private OperatorShards shards() {
@@ -306,7 +316,7 @@ public final class MigrationDriver {
   }
 
   /** Returns the schedule of the remaining copies, and creates it on first use. */
-  private TransferSchedule planned() {
+  private TransferSchedule currentSchedule() {
     if (schedule.isEmpty()) {
       ShardSet alreadyCopied = shards().isCopying() ? progress.record().copied() : ShardSet.EMPTY;
       ShardSet lost = progress.missing().orElse(MissingShards.NONE).shards();
@@ -340,7 +350,7 @@ public final class MigrationDriver {
     }
 
     unreadableShardCount = answer.shards().count();
-    nextCheckAt = nowUnixNanos + (answer.shards().isEmpty() ? CHECK_INTERVAL : SECOND);
+    nextCheckAt = nowUnixNanos + (answer.shards().isEmpty() ? CHECK_INTERVAL : SECOND_NANOS);
   }
 
   /** Reports the result of {@link MigrationEffect.ConfirmView}. */
@@ -367,7 +377,7 @@ public final class MigrationDriver {
     if (finishStep(MigrationEffect.Load.class)) {
       loadedAt = nowUnixNanos;
       // Delay the next check, so that the pending step uses this record while it is fresh.
-      nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND);
+      nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND_NANOS);
       if (progress.onLoaded(storedRecord, nowUnixNanos)) {
         state = state.moveTo(MigrationState.LOADING);
         schedule = Optional.empty(); // Another node may have removed what this one has copied.
@@ -377,7 +387,7 @@ public final class MigrationDriver {
 
   /** Reports that the transfer record is on disk. */
   public void recordSaved(long nowUnixNanos) {
-    if (step.orElse(null) instanceof MigrationEffect.Save(TransferRecord written)
+    if (pendingStep.orElse(null) instanceof MigrationEffect.Save(TransferRecord written)
         && finishStep(MigrationEffect.Save.class)
         && progress.onSaved(written)
         && !isOnlyNodeRebuilding(written.driver())) {
@@ -412,7 +422,7 @@ public final class MigrationDriver {
    */
   public void completionAccepted(long nowUnixNanos) {
     if (finishStep(MigrationEffect.Complete.class)) {
-      nextStepAt = nowUnixNanos + MAX_BACKOFF;
+      nextStepAt = nowUnixNanos + MAX_BACKOFF_NANOS;
     }
   }
 
@@ -421,10 +431,10 @@ public final class MigrationDriver {
    * kind is in progress.
    */
   private boolean finishStep(Class<? extends MigrationEffect.Step> kind) {
-    if (step.filter(kind::isInstance).isEmpty()) {
+    if (pendingStep.filter(kind::isInstance).isEmpty()) {
       return false;
     }
-    step = Optional.empty();
+    pendingStep = Optional.empty();
     consecutiveFailures = 0;
     problem = Optional.empty();
     return true;
@@ -432,20 +442,20 @@ public final class MigrationDriver {
 
   /** Reports that a step failed. It is retried with backoff. */
   public void stepFailed(String reason, long nowUnixNanos) {
-    if (step.orElse(null) instanceof MigrationEffect.Announce) {
+    if (pendingStep.orElse(null) instanceof MigrationEffect.Announce) {
       announced = Optional.empty();
     }
-    step = Optional.empty();
+    pendingStep = Optional.empty();
     problem = Optional.of(reason);
     nextStepAt = nowUnixNanos + BACKOFF.after(++consecutiveFailures).toNanos();
-    long checkInterval = unreadableShardCount == 0 ? CHECK_INTERVAL : SECOND;
+    long checkInterval = unreadableShardCount == 0 ? CHECK_INTERVAL : SECOND_NANOS;
     nextCheckAt = Math.max(nextCheckAt, Math.min(nextStepAt, nowUnixNanos + checkInterval));
   }
 
   /** Reports the result of a probe. */
   public void probeSucceeded(MigrationEffect.Probe probe, Finding finding) {
 
-    scheduleOf(probe).ifPresent(running -> running.probeSucceeded(probe.probe(), finding));
+    scheduleOf(probe).ifPresent(current -> current.probeSucceeded(probe.probe(), finding));
   }
 
   /** Reports that a probe failed. It is retried after a pause. */
@@ -454,12 +464,12 @@ public final class MigrationDriver {
 
     scheduleOf(probe)
         .ifPresent(
-            running -> running.probeFailed(probe.probe(), reason, failureKind, nowUnixNanos));
+            current -> current.probeFailed(probe.probe(), reason, failureKind, nowUnixNanos));
   }
 
   /** Reports that all passes of a copy are complete, and its records are on disk. */
   public void copySucceeded(MigrationEffect.Copy copy) {
-    scheduleOf(copy).ifPresent(running -> running.copySucceeded(copy.attempt().id()));
+    scheduleOf(copy).ifPresent(current -> current.copySucceeded(copy.attempt().id()));
   }
 
   /**
@@ -472,13 +482,13 @@ public final class MigrationDriver {
       FailureKind failureKind,
       long nowUnixNanos) {
     scheduleOf(copy)
-        .ifPresent(running ->
-            running.copyFailed(copy.attempt().id(), source, reason, failureKind, nowUnixNanos));
+        .ifPresent(current ->
+            current.copyFailed(copy.attempt().id(), source, reason, failureKind, nowUnixNanos));
   }
 
   /** Reports that a copy failed for a reason unrelated to its sources. */
   public void copyPostponed(MigrationEffect.Copy copy) {
-    scheduleOf(copy).ifPresent(running -> running.copyPostponed(copy.attempt().id()));
+    scheduleOf(copy).ifPresent(current -> current.copyPostponed(copy.attempt().id()));
   }
 
   /**
@@ -515,8 +525,8 @@ public final class MigrationDriver {
     return new MigrationStatus(
         phase(nowUnixNanos, other.isPresent(), !awaited.isEmpty()),
         missingCount(),
-        schedule.map(running -> previouslyCopiedCount + running.shardCount()).orElse(0),
-        schedule.map(running -> previouslyCopiedCount + running.completeCount()).orElse(0),
+        schedule.map(current -> previouslyCopiedCount + current.shardCount()).orElse(0),
+        schedule.map(current -> previouslyCopiedCount + current.completeCount()).orElse(0),
         schedule.map(TransferSchedule::completeCount).orElse(0),
         schedule.map(TransferSchedule::sources).orElseGet(TreeMap::new),
         awaited,
@@ -533,7 +543,7 @@ public final class MigrationDriver {
   }
 
   private Phase phase(long now, boolean isStandingBy, boolean awaitsOthers) {
-    if (!progress.isMigrating() || !signs) {
+    if (!progress.isMigrating() || !hasSigningKey) {
       if (!progress.isRebuilding()) {
         return Phase.IDLE;
       }

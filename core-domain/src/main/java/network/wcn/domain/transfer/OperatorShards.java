@@ -54,14 +54,19 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
   /**
    * Returns whether no reorganisation can give the stale shards back to the operator.
    *
-   * <p>A migration does not wait if no safe view is known. It copies the shards again at once, and
-   * the database rebuilds them if it turns out to hold them before then.
+   * <p>A running migration may drop them even if no safe view is known, because it copies them
+   * again at once. If the operator gets them back before that copy ends, the database rebuilds
+   * them.
+   *
+   * @param safeView the view at a block that no chain reorganisation will undo, if known
    */
   boolean mayDrop(Optional<ContractView> safeView) {
     boolean isMigrating = view.migration().isPresent();
-    Stage lastEnd = new Stage(view.contract().migration().id() - (isMigrating ? 1 : 0), false);
+    Stage endOfLastMigration =
+        new Stage(view.contract().migration().id() - (isMigrating ? 1 : 0), false);
     return safeView
-        .map(safe -> !lastEnd.isAfter(Stage.of(safe)) || (isMigrating && !isMemberIn(safe)))
+        .map(safe ->
+            !endOfLastMigration.isAfter(Stage.of(safe)) || (isMigrating && !isMemberIn(safe)))
         .orElse(isMigrating);
   }
 

@@ -72,7 +72,7 @@ public final class ShardCopy {
    * The passes that had an old value, one bit each, by the hash of its key. A hash collision can
    * only cause a value to be kept.
    */
-  private final Map<Long, Integer> holders = new HashMap<>();
+  private final Map<Long, Integer> holdingPassesByKeyHash = new HashMap<>();
 
   /** One scan of the shards in one database. */
   public sealed interface Pass {
@@ -130,6 +130,7 @@ public final class ShardCopy {
     this.witnesses = attempt.witnesses();
     this.isPartial = attempt.isPartial();
     this.majority = attempt.transfer().majority();
+    // With fewer holders, the replicas that were read and lack the value are a majority.
     this.minHolders = passes.isEmpty() ? 1 : passes.size() - witnesses.size() - majority + 1;
     this.nowUnixSeconds = nowUnixSeconds;
     // A joining replica has already deleted its stale copy of the shards.
@@ -224,7 +225,7 @@ public final class ShardCopy {
 
   /** Notes that {@code pass} has the value. Returns a bit mask of all passes that had it so far. */
   private int addHolder(Pass pass, RecordKey key) {
-    return holders.merge(hash(key), bitOf(pass), (a, b) -> a | b);
+    return holdingPassesByKeyHash.merge(hash(key), bitOf(pass), (a, b) -> a | b);
   }
 
   /**
@@ -252,7 +253,7 @@ public final class ShardCopy {
    * kept for an hour after it becomes old, to allow for clock skew.
    */
   private boolean isToBeRemoved(RecordKey key, RecordHeader header) {
-    return !hasEnoughHolders(holders.getOrDefault(hash(key), 0), header)
+    return !hasEnoughHolders(holdingPassesByKeyHash.getOrDefault(hash(key), 0), header)
         && OldValues.isPastTombstoneTtl(header.payloadVersion(), nowUnixSeconds);
   }
 

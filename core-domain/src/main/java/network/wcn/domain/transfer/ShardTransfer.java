@@ -147,25 +147,25 @@ public record ShardTransfer(
       return Optional.empty();
     }
     List<MigrationPlan.Copy> copies = plan.copies(shard);
-    List<Integer> planned =
+    List<Integer> sourceSlots =
         copies.stream()
             .filter(copy -> copy.receiver() == receiver)
             .map(MigrationPlan.Copy::source)
             .toList();
-    if (planned.isEmpty()) {
+    if (sourceSlots.isEmpty()) {
       return Optional.empty();
     }
-    ReplicaSet before = plan.from().replicas(shard);
-    if (before.contains(receiver)) {
+    ReplicaSet oldReplicas = plan.from().replicas(shard);
+    if (oldReplicas.contains(receiver)) {
       return Optional.of(
-          new Sources(OptionalInt.empty(), othersThan(receiver, before), Purpose.STAY));
+          new Sources(OptionalInt.empty(), othersThan(receiver, oldReplicas), Purpose.STAY));
     }
-    if (planned.size() > 1 || (isLate && copies.size() > 1)) {
-      return Optional.of(new Sources(OptionalInt.empty(), before.slots(), Purpose.JOIN));
+    if (sourceSlots.size() > 1 || (isLate && copies.size() > 1)) {
+      return Optional.of(new Sources(OptionalInt.empty(), oldReplicas.slots(), Purpose.JOIN));
     }
-    int source = planned.getFirst();
+    int source = sourceSlots.getFirst();
     return Optional.of(
-        new Sources(OptionalInt.of(source), othersThan(source, before), Purpose.JOIN));
+        new Sources(OptionalInt.of(source), othersThan(source, oldReplicas), Purpose.JOIN));
   }
 
   /**
@@ -235,25 +235,24 @@ public record ShardTransfer(
       ShardSet candidates, Function<ShardId, Optional<Sources>> sourcesOf) {
     Map<Object, List<ShardSet.Range>> shards = new LinkedHashMap<>();
     Map<Object, Sources> sources = new HashMap<>();
-    candidates.stream()
-        .forEachOrdered(shard ->
-            sourcesOf
-                .apply(shard)
-                .ifPresent(shardSources -> {
-                  Object groupKey =
-                      List.of(
-                          shard.index() / BLOCK_SHARDS,
-                          shardSources.replaced(),
-                          shardSources.asUnorderedSets());
-                  shards
-                      .computeIfAbsent(
-                          groupKey,
-                          unused -> {
-                            sources.put(groupKey, shardSources);
-                            return new ArrayList<>();
-                          })
-                      .add(new ShardSet.Range(shard, shard));
-                }));
+    for (ShardId shard : candidates.stream().toList()) {
+      Sources shardSources = sourcesOf.apply(shard).orElse(null);
+      if (shardSources != null) {
+        Object groupKey =
+            List.of(
+                shard.index() / BLOCK_SHARDS,
+                shardSources.replaced(),
+                shardSources.asUnorderedSets());
+        shards
+            .computeIfAbsent(
+                groupKey,
+                unused -> {
+                  sources.put(groupKey, shardSources);
+                  return new ArrayList<>();
+                })
+            .add(new ShardSet.Range(shard, shard));
+      }
+    }
     List<ShardTransfer> transfers = new ArrayList<>();
     shards.forEach((groupKey, ranges) -> {
       Sources from = Objects.requireNonNull(sources.get(groupKey));

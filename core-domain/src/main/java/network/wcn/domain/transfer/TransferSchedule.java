@@ -40,7 +40,7 @@ import network.wcn.domain.transfer.ShardTransfer.Purpose;
  * probes and copies that it returns. Not thread-safe.
  */
 public final class TransferSchedule {
-  private static final long SECOND = 1_000_000_000L;
+  private static final long RETRY_INTERVAL_NANOS = 1_000_000_000L;
 
   /** Limits memory: a copy from several sources keeps an entry for each old value of its shards. */
   private static final int MAX_MULTI_SOURCE_SHARDS = ShardId.COUNT / 32;
@@ -53,7 +53,7 @@ public final class TransferSchedule {
 
   private final Map<Integer, Running> inFlight = new HashMap<>();
   private final TransferSources sources;
-  private ShardSet complete = ShardSet.EMPTY;
+  private ShardSet newlyCompleted = ShardSet.EMPTY;
   private final int shardCount;
   private int completeShardCount;
   private int lastAttemptId;
@@ -204,7 +204,7 @@ public final class TransferSchedule {
    */
   public List<Attempt> next(long nowNanos) {
     if (nowNanos - nextRetryNanos >= 0) {
-      nextRetryNanos = nowNanos + SECOND;
+      nextRetryNanos = nowNanos + RETRY_INTERVAL_NANOS;
       if (hasSourceChanged
           || sources.stream().anyMatch(candidate -> candidate.mayBeAsked(nowNanos))) {
         retryDeferred();
@@ -266,7 +266,7 @@ public final class TransferSchedule {
   }
 
   private void complete(TransferTask task) {
-    complete = complete.with(task.transfer.ranges());
+    newlyCompleted = newlyCompleted.with(task.transfer.ranges());
     completeShardCount += task.transfer.count();
   }
 
@@ -384,8 +384,8 @@ public final class TransferSchedule {
 
   /** Returns the shards that were completed since the last call. */
   public ShardSet takeComplete() {
-    ShardSet taken = complete;
-    complete = ShardSet.EMPTY;
+    ShardSet taken = newlyCompleted;
+    newlyCompleted = ShardSet.EMPTY;
     return taken;
   }
 

@@ -51,11 +51,11 @@ final class TransferSource {
   }
 
   private State state;
-  private long probedNanos;
+  private long probedAtNanos;
   private int sentShards;
   private int copiesInFlight;
   private int failures;
-  private long retryNanos = Long.MIN_VALUE / 2;
+  private long retryAtNanos = Long.MIN_VALUE / 2;
   private Optional<String> problem = Optional.empty();
   private Optional<FailureKind> latestFailure = Optional.empty();
 
@@ -76,7 +76,7 @@ final class TransferSource {
    * After an older probe, it may have received such values since.
    */
   boolean lacksAllOldValues(long nowNanos) {
-    return state == State.EMPTY && nowNanos - probedNanos < MAX_PROBE_AGE.toNanos();
+    return state == State.EMPTY && nowNanos - probedAtNanos < MAX_PROBE_AGE.toNanos();
   }
 
   /** Returns whether a first probe has ended, with or without success. */
@@ -86,10 +86,10 @@ final class TransferSource {
 
   /** Begins a probe if one is due, and returns whether it did. */
   boolean beginProbe(long nowNanos) {
-    boolean isDue = state == State.UNKNOWN && nowNanos - retryNanos >= 0;
+    boolean isDue = state == State.UNKNOWN && nowNanos - retryAtNanos >= 0;
     if (isDue) {
       state = State.PROBING;
-      probedNanos = nowNanos;
+      probedAtNanos = nowNanos;
     }
     return isDue;
   }
@@ -104,7 +104,7 @@ final class TransferSource {
     problem = Optional.of(reason);
     latestFailure = Optional.of(failureKind);
     failures = failureKind == FailureKind.HAS_NOTHING ? 1 : failures + 1;
-    retryNanos = nowNanos + PROBE_BACKOFF.after(failures).toNanos();
+    retryAtNanos = nowNanos + PROBE_BACKOFF.after(failures).toNanos();
   }
 
   /**
@@ -113,7 +113,7 @@ final class TransferSource {
    */
   boolean mayBeAsked(long nowNanos) {
     return (state == State.HOLDS_DATA || state == State.EMPTY)
-        && (failures == 0 || (copiesInFlight == 0 && nowNanos - retryNanos >= 0));
+        && (failures == 0 || (copiesInFlight == 0 && nowNanos - retryAtNanos >= 0));
   }
 
   /** Returns whether the operator cannot be asked now, but may soon add its vote on old values. */
@@ -151,8 +151,8 @@ final class TransferSource {
   void copyFailed(String reason, FailureKind failureKind, long nowNanos) {
     problem = Optional.of(reason);
     latestFailure = Optional.of(failureKind);
-    if (failureKind != FailureKind.UNUSABLE && nowNanos - retryNanos >= 0) {
-      retryNanos = nowNanos + COPY_BACKOFF.after(++failures).toNanos();
+    if (failureKind != FailureKind.UNUSABLE && nowNanos - retryAtNanos >= 0) {
+      retryAtNanos = nowNanos + COPY_BACKOFF.after(++failures).toNanos();
     }
   }
 
@@ -173,7 +173,7 @@ final class TransferSource {
   /**
    * Returns whether the operator keeps failing or refusing, for a reason other than a data loss.
    */
-  boolean isAway() {
+  boolean isUnavailable() {
     return isGivenUp() && !hasLostItsData();
   }
 

@@ -97,8 +97,8 @@ final class TransferSources {
   }
 
   /**
-   * Resolves the UNWRITTEN sources if possible, and returns whether there were any. A database that
-   * has restarted has counted no write either, so they are presumed empty only if no other operator
+   * Resolves the UNWRITTEN sources if possible, and returns whether there were any. A restart
+   * resets a database's write count, so these sources are presumed empty only if no other operator
    * holds data.
    */
   private boolean resolveUnwritten() {

@@ -15,7 +15,7 @@ final class TransferState {
   /** If the driving node has not saved the record for this long, another node takes over. */
   private static final long LEASE_NANOS = 30_000_000_000L;
 
-  /** Twice the lag from which a provider no longer confirms a view. */
+  /** Twice the maximum lag at which a chain provider may still confirm a view. */
   private static final long MAX_PROVIDER_LAG_NANOS = 2 * ChainHead.MAX_AGE_SECONDS * 1_000_000_000L;
 
   private final PeerId self;
@@ -27,7 +27,7 @@ final class TransferState {
   /** The missing shards that the operator has to hold, once they are known. */
   private Optional<MissingShards> missing = Optional.empty();
 
-  /** The other missing shards. They need no rebuild under the assignment {@link #exemptUnder}. */
+  /** Missing shards that need no rebuild, as long as the assignment is {@link #exemptUnder}. */
   private ShardSet exempt = ShardSet.EMPTY;
 
   private Optional<Assignment> exemptUnder = Optional.empty();
@@ -75,15 +75,15 @@ final class TransferState {
    * may also remove the stored record.
    */
   boolean onLoaded(Optional<TransferRecord> stored, long now) {
-    boolean isNew =
-        !isLoaded || !stored.map(this::matchesCachedRecord).orElse(isUnsaved || record.isEmpty());
-    if (isNew) {
+    boolean isCacheCurrent =
+        isLoaded && stored.map(this::matchesCachedRecord).orElse(isUnsaved || record.isEmpty());
+    if (!isCacheCurrent) {
       record = stored;
-      isFromFuture = stored.filter(known -> known.savedAt() - now > LEASE_NANOS).isPresent();
+      isFromFuture = stored.filter(loaded -> loaded.savedAt() - now > LEASE_NANOS).isPresent();
       isUnsaved = false;
     }
     isLoaded = true;
-    return isNew;
+    return !isCacheCurrent;
   }
 
   /**
@@ -92,8 +92,8 @@ final class TransferState {
    */
   private boolean matchesCachedRecord(TransferRecord stored) {
     return record
-        .filter(known -> known.driver().equals(stored.driver()))
-        .map(known -> stored.savedAt() - known.savedAt())
+        .filter(cached -> cached.driver().equals(stored.driver()))
+        .map(cached -> stored.savedAt() - cached.savedAt())
         .filter(nanosLater -> nanosLater == 0 || (nanosLater > 0 && stored.driver().equals(self)))
         .isPresent();
   }
@@ -113,7 +113,7 @@ final class TransferState {
   }
 
   boolean isRebuilding() {
-    return missing.filter(known -> !known.shards().isEmpty()).isPresent();
+    return missing.filter(cached -> !cached.shards().isEmpty()).isPresent();
   }
 
   void setMissing(MissingShards missingShards) {
@@ -127,8 +127,8 @@ final class TransferState {
     ShardSet needed = shards.toRebuild(answer);
     boolean needsReplanning =
         missing
-            .filter(known ->
-                known.since() == answer.since() && needed.without(known.shards()).isEmpty())
+            .filter(cached ->
+                cached.since() == answer.since() && needed.without(cached.shards()).isEmpty())
             .isEmpty();
     missing = Optional.of(new MissingShards(answer.since(), needed));
     exempt = answer.shards().without(needed);
@@ -145,24 +145,24 @@ final class TransferState {
    * because the database then replies "not found" for them without having copied them.
    */
   MissingShards toReport(OperatorShards shards, boolean isViewConfirmed) {
-    MissingShards known = missing.orElse(MissingShards.NONE);
+    MissingShards cached = missing.orElse(MissingShards.NONE);
     return isViewConfirmed && exemptUnder.equals(Optional.of(shards.assignment()))
-        ? known
-        : new MissingShards(known.since(), known.shards().with(exempt));
+        ? cached
+        : new MissingShards(cached.since(), cached.shards().with(exempt));
   }
 
   /** Records shards that have been copied. */
   void markCopied(ShardSet arrived) {
     if (!arrived.isEmpty()) {
-      record = record.map(known -> known.withCopied(known.copied().with(arrived)));
-      missing = missing.map(known -> known.without(arrived));
+      record = record.map(cached -> cached.withCopied(cached.copied().with(arrived)));
+      missing = missing.map(cached -> cached.without(arrived));
     }
   }
 
   /** Records that the database has dropped the stale shards. */
   void markCleaned(long now) {
     if (isOurs()) {
-      record = record.map(known -> known.cleaned(now));
+      record = record.map(cached -> cached.cleaned(now));
       isUnsaved = true;
     }
   }
@@ -174,13 +174,15 @@ final class TransferState {
   boolean isBehind() {
     return !isStageUndone
         && record
-            .filter(known -> stage.filter(ownStage -> known.stage().isAfter(ownStage)).isPresent())
+            .filter(
+                cached -> stage.filter(ownStage -> cached.stage().isAfter(ownStage)).isPresent())
             .isPresent();
   }
 
   /**
-   * Handles the confirmation that this node's view is current. If the record has long said that the
-   * running migration has ended, a reorganisation has undone that while this node was down.
+   * Handles the confirmation that this node's view is current. An old record may say that a
+   * migration has ended although the view shows it running. In that case a chain reorganisation has
+   * undone the end while this node was down.
    */
   void onViewConfirmed(long now) {
     isStageUndone |=
@@ -192,8 +194,8 @@ final class TransferState {
   /** Returns the other node of our operator that copies shards, if one does. */
   Optional<PeerId> otherDriver(long now) {
     return record
-        .filter(known -> needsOneDriver() && isOfThisStage(known) && !isFromFuture)
-        .filter(known -> !known.driver().equals(self) && now - known.savedAt() < LEASE_NANOS)
+        .filter(cached -> needsOneDriver() && isOfThisStage(cached) && !isFromFuture)
+        .filter(cached -> !cached.driver().equals(self) && now - cached.savedAt() < LEASE_NANOS)
         .map(TransferRecord::driver);
   }
 
@@ -205,8 +207,8 @@ final class TransferState {
     return isMigrating() || isRebuilding();
   }
 
-  private boolean isOfThisStage(TransferRecord known) {
-    return stage.equals(Optional.of(known.stage()));
+  private boolean isOfThisStage(TransferRecord cached) {
+    return stage.equals(Optional.of(cached.stage()));
   }
 
   /**
@@ -218,7 +220,7 @@ final class TransferState {
         && !isFromFuture
         && record
             .filter(this::isOfThisStage)
-            .filter(known -> known.driver().equals(self) || !needsOneDriver())
+            .filter(cached -> cached.driver().equals(self) || !needsOneDriver())
             .isPresent();
   }
 
@@ -237,7 +239,7 @@ final class TransferState {
     ShardSet alreadyCopied =
         currentStage.isRunning()
             ? record
-                .filter(known -> known.stage().migration() == currentStage.migration())
+                .filter(cached -> cached.stage().migration() == currentStage.migration())
                 .map(TransferRecord::copied)
                 .orElse(ShardSet.EMPTY)
             : shards.scope().filter(shards::isHeld);

@@ -12,7 +12,14 @@ import java.util.function.IntPredicate;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 
-/** Chooses the sources for one transfer of a {@link TransferSchedule}, until it is complete. */
+/**
+ * Chooses the sources for one transfer of a {@link TransferSchedule}, until the transfer is
+ * complete.
+ *
+ * <p>In order of preference, it copies from the replaced operator, from a majority of complete
+ * replicas or, in a rebuild, from each replica in turn (a <em>partial</em> copy). A <em>sweep</em>
+ * copies nothing, and only removes old values from the local database.
+ */
 final class TransferTask {
   final ShardTransfer transfer;
   private final IntFunction<TransferSource> sources;
@@ -44,7 +51,8 @@ final class TransferTask {
    * Any old value in the local database was then deleted.
    */
   boolean needsOnlySweep(long nowNanos) {
-    return count(slot -> sources.apply(slot).lacksAllOldValues(nowNanos)) >= transfer.majority();
+    return countSources(slot -> sources.apply(slot).lacksAllOldValues(nowNanos))
+        >= transfer.majority();
   }
 
   /** Returns whether a majority holds nothing, or a rebuild has read all replicas. */
@@ -79,11 +87,11 @@ final class TransferTask {
   /** Returns whether all replicas that are still to be read are unavailable or unusable. */
   boolean isStuck() {
     return unread().stream()
-        .allMatch(slot -> unusableSlots.contains(slot) || sources.apply(slot).isAway());
+        .allMatch(slot -> unusableSlots.contains(slot) || sources.apply(slot).isUnavailable());
   }
 
   private boolean isWorthWaiting(long nowNanos) {
-    return count(slot ->
+    return countSources(slot ->
         !unusableSlots.contains(slot) && sources.apply(slot).isWorthWaitingFor(nowNanos))
         > 0;
   }
@@ -123,7 +131,7 @@ final class TransferTask {
 
   /** Returns the replaced operator and then its witnesses; empty while too few are available. */
   private List<Integer> withWitnesses(int replaced, long nowNanos) {
-    if (count(slot -> !unusableSlots.contains(slot)) < transfer.witnesses()) {
+    if (countSources(slot -> !unusableSlots.contains(slot)) < transfer.witnesses()) {
       unusableSlots.clear(); // A migration cannot finish without them, so retry them.
     }
     List<Integer> asked = new ArrayList<>(List.of(replaced));
@@ -136,7 +144,7 @@ final class TransferTask {
   }
 
   private boolean areEnough(List<Integer> asked) {
-    return count(slot -> asked.contains(slot) || sources.apply(slot).isEmpty())
+    return countSources(slot -> asked.contains(slot) || sources.apply(slot).isEmpty())
         >= transfer.sourcesNeeded();
   }
 
@@ -147,17 +155,17 @@ final class TransferTask {
   /** Returns whether too many operators refuse to send the shards, or send what cannot be used. */
   boolean isBlocked() {
     IntPredicate mayHoldData = slot -> !sources.apply(slot).isEmpty();
-    int unwilling =
-        count(
+    int refusingCount =
+        countSources(
             mayHoldData.and(
                 slot -> unusableSlots.contains(slot) || sources.apply(slot).keepsRefusing()));
-    int lost = count(mayHoldData.and(slot -> sources.apply(slot).hasLostItsData()));
+    int lostCount = countSources(mayHoldData.and(slot -> sources.apply(slot).hasLostItsData()));
     return transfer.purpose() == Purpose.REFILL
-        && unwilling > 0
-        && transfer.others().size() - unwilling - lost < transfer.sourcesNeeded();
+        && refusingCount > 0
+        && transfer.others().size() - refusingCount - lostCount < transfer.sourcesNeeded();
   }
 
-  private int count(IntPredicate isCounted) {
+  private int countSources(IntPredicate isCounted) {
     return (int) transfer.others().stream().filter(isCounted::test).count();
   }
 }

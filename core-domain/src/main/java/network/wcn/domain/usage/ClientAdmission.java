@@ -12,7 +12,7 @@ import network.wcn.domain.verified.SignedRecord;
  * Decides whether a node runs an operation that its client has the right to make. The parts of a
  * batch are checked one by one.
  *
- * @param usage of the whole network
+ * @param usage the usage of the whole network
  * @see "docs/operate/usage.md#over-a-storage-quota"
  */
 public record ClientAdmission(Quotas quotas, UsageReport usage) {

@@ -21,9 +21,9 @@ public final class OperationMeter {
   private static final double NANOS_PER_SECOND = 1e9;
 
   private final TokenBucket bucket;
-  private long reads;
-  private long writes;
-  private long rejected;
+  private long readCost;
+  private long writeCost;
+  private long rejectedCost;
   private long intervalStartNanos;
   private long costBeforeInterval;
   private long requestsPerSecond;
@@ -65,17 +65,17 @@ public final class OperationMeter {
 
   public void count(Operation operation, int cost, boolean isRejected) {
     if (isRejected) {
-      rejected += cost;
+      rejectedCost += cost;
     } else if (isWrite(operation)) {
-      writes += cost;
+      writeCost += cost;
     } else {
-      reads += cost;
+      readCost += cost;
     }
   }
 
   /** Measures the demand since the last call. Any request makes it at least 1. */
   public void endInterval(long nowNanos) {
-    long cost = reads + writes + rejected;
+    long cost = readCost + writeCost + rejectedCost;
     double seconds = Math.max(1, (nowNanos - intervalStartNanos) / NANOS_PER_SECOND);
     requestsPerSecond = (long) Math.ceil((cost - costBeforeInterval) / seconds / OPERATION_COST);
     costBeforeInterval = cost;
@@ -86,9 +86,9 @@ public final class OperationMeter {
     return new NamespaceUsage(
         0,
         0,
-        reads / OPERATION_COST,
-        writes / OPERATION_COST,
-        rejected / OPERATION_COST,
+        readCost / OPERATION_COST,
+        writeCost / OPERATION_COST,
+        rejectedCost / OPERATION_COST,
         requestsPerSecond);
   }
 }

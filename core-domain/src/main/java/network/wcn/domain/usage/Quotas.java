@@ -38,14 +38,14 @@ public final class Quotas {
 
   public Quotas(List<ClientQuota> clients) {
     this.clients = List.copyOf(clients);
-    for (ClientQuota each : clients) {
-      byClient.put(each.client(), each);
-      clientNames.computeIfAbsent(each.namespace(), unused -> new ArrayList<>()).add(each.name());
-      if (each.limitsStorage()) {
-        storageQuotas.merge(each.namespace(), each, lowest(ClientQuota::maxBytes));
+    for (ClientQuota quota : clients) {
+      byClient.put(quota.client(), quota);
+      clientNames.computeIfAbsent(quota.namespace(), unused -> new ArrayList<>()).add(quota.name());
+      if (quota.limitsStorage()) {
+        storageQuotas.merge(quota.namespace(), quota, lowest(ClientQuota::maxBytes));
       }
-      if (each.limitsRate()) {
-        rateLimits.merge(each.namespace(), each, lowest(ClientQuota::maxOperationsPerSecond));
+      if (quota.limitsRate()) {
+        rateLimits.merge(quota.namespace(), quota, lowest(ClientQuota::maxOperationsPerSecond));
       }
     }
   }
@@ -59,18 +59,19 @@ public final class Quotas {
   }
 
   public Optional<ClientQuota> named(String name) {
-    return clients.stream().filter(each -> each.name().equals(name)).findFirst();
+    return clients.stream().filter(quota -> quota.name().equals(name)).findFirst();
   }
 
   /** Returns these clients with the limits of those in {@code changed} that have the same names. */
   public Quotas withLimitsOf(Quotas changed) {
     return new Quotas(
         clients.stream()
-            .map(each ->
+            .map(quota ->
                 changed
-                    .named(each.name())
-                    .map(other -> each.withLimits(other.maxBytes(), other.maxOperationsPerSecond()))
-                    .orElse(each))
+                    .named(quota.name())
+                    .map(
+                        other -> quota.withLimits(other.maxBytes(), other.maxOperationsPerSecond()))
+                    .orElse(quota))
             .toList());
   }
 

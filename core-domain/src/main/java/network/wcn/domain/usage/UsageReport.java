@@ -43,10 +43,11 @@ public record UsageReport(
   public static UsageReport ofNetwork(Collection<List<UsageReport>> byOperator) {
     UsageReport sum = EMPTY;
     for (List<UsageReport> nodes : byOperator) {
-      boolean hasDatabase = false;
+      boolean isStorageCounted = false;
       for (UsageReport node : nodes) {
-        sum = sum.plus(hasDatabase ? new UsageReport(0, 0, node.scaledStorage(0)) : node);
-        hasDatabase |= node.shardCount > 0;
+        // An operator's nodes all report the same database, so count its storage only once.
+        sum = sum.plus(isStorageCounted ? new UsageReport(0, 0, node.scaledStorage(0)) : node);
+        isStorageCounted |= node.shardCount > 0;
       }
     }
     return new UsageReport(

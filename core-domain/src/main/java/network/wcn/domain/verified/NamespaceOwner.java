@@ -61,7 +61,8 @@ public final class NamespaceOwner {
    * Signs these writes, and returns their records in the same order. Up to 64 share a signature;
    * databases and clients before 0.5.0 reject such a record as forged.
    *
-   * @throws IllegalArgumentException if one {@linkplain #mayShareSignature may not share one}
+   * @throws IllegalArgumentException if a write {@linkplain #mayShareSignature may not share a
+   *     signature}
    */
   public List<SignedRecord> signTogether(List<? extends Operation.Write> writes) {
     if (!writes.stream().allMatch(NamespaceOwner::mayShareSignature)) {

@@ -39,7 +39,7 @@ final class QuorumRead {
   private final NamespaceOwner owner;
   private final ReplicaTally replicas;
   private final QuorumWrites writes;
-  private final Optional<RequestTrailer.Read> metadata;
+  private final Optional<RequestTrailer.Read> requestedMetadata;
 
   private final NavigableMap<MapPosition, HeldRecord> newestRecords = new TreeMap<>();
   private final Map<Integer, MapPosition> listedUntil = new HashMap<>();
@@ -63,7 +63,7 @@ final class QuorumRead {
     this.owner = owner;
     this.replicas = replicas;
     this.writes = writes;
-    this.metadata =
+    this.requestedMetadata =
         Optional.of(
             new RequestTrailer.Read(
                 RequestTrailer.Detail.FULL, nowUnixSeconds, RequestTrailer.Scope.LIVE));
@@ -88,7 +88,7 @@ final class QuorumRead {
       if (!listedUntil.getOrDefault(replica, from).isAfter(from) && awaitedReplicas.add(replica)) {
         replicas.ask(
             replica,
-            new ReplicaRequest.Read(next, metadata),
+            new ReplicaRequest.Read(next, requestedMetadata),
             reply -> onReply(replica, from, count, reply));
         // If one page is not enough, many fields are deleted or expired, so double the size.
         pageEntries = Math.min(2 * count, MAX_PAGE_ENTRIES);
@@ -158,6 +158,7 @@ final class QuorumRead {
       return true;
     }
     HeldRecord known = newestRecords.get(position);
+    // Negative if the entry is newer than any record seen so far, and 0 if it is the same.
     int order = known == null ? -1 : known.record().compareWith(entry.record());
     if (known == null || order < 0 || known.record().mayLackChangeOf(entry.record())) {
       Optional<SignedRecord> signed = owner.verify(key, entry.record());

@@ -40,10 +40,13 @@ public final class SignedRecord {
   /** Format, public key, kind and the value's length. */
   private static final int HEAD_SIZE_BYTES = KIND_OFFSET + 1 + Integer.BYTES;
 
-  /** How much larger an envelope is than its value, without a {@link BatchProof}. */
-  public static final int OVERHEAD_BYTES = HEAD_SIZE_BYTES + 2 * Long.BYTES + SIGNATURE_SIZE_BYTES;
+  /** The version of the latest change, and the expiration. Both follow the value. */
+  private static final int TAIL_SIZE_BYTES = 2 * Long.BYTES;
 
-  private static final Bytes PURPOSE = Bytes.utf8("WCN-VERIFIED-RECORD-V1\0");
+  /** How much larger an envelope is than its value, without a {@link BatchProof}. */
+  public static final int OVERHEAD_BYTES = HEAD_SIZE_BYTES + TAIL_SIZE_BYTES + SIGNATURE_SIZE_BYTES;
+
+  private static final Bytes DOMAIN_SEPARATOR = Bytes.utf8("WCN-VERIFIED-RECORD-V1\0");
 
   private final RecordKey key;
   private final RecordVersion version;
@@ -67,7 +70,7 @@ public final class SignedRecord {
 
   /** A record that is still to be signed. */
   record Draft(RecordKey key, RecordVersion version, Content content) {
-    /** Returns its envelope up to the signature. */
+    /** Returns the part of the envelope that precedes the signature. */
     Bytes body(Bytes publicKey) {
       Bytes value = content.value().orElse(Bytes.empty());
       return Bytes.wrap(
@@ -149,7 +152,7 @@ public final class SignedRecord {
     return OVERHEAD_BYTES - SIGNATURE_SIZE_BYTES + valueSizeBytes;
   }
 
-  /** Returns an envelope up to its signature, unless it is malformed. */
+  /** Returns the part of an envelope that precedes the signature, or empty if it is malformed. */
   private static Optional<Bytes> bodyOf(Bytes envelope) {
     if (envelope.size() < OVERHEAD_BYTES || envelope.at(0) != FORMAT) {
       return Optional.empty();
@@ -164,7 +167,7 @@ public final class SignedRecord {
   }
 
   private static Content contentOf(Bytes body) {
-    int valueEnd = body.size() - 2 * Long.BYTES;
+    int valueEnd = body.size() - TAIL_SIZE_BYTES;
     ByteBuffer in = ByteBuffer.wrap(body.unsafeArray()).position(valueEnd);
     return new Content(
         body.at(KIND_OFFSET) == VALUE
@@ -182,8 +185,8 @@ public final class SignedRecord {
     Bytes field = key instanceof RecordKey.Field fieldKey ? fieldKey.field() : Bytes.empty();
     int encodedKeyBytes = Namespace.SIZE_BYTES + 1 + 2 * Integer.BYTES + key.sizeBytes();
     return Bytes.wrap(
-        ByteBuffer.allocate(PURPOSE.size() + encodedKeyBytes + Long.BYTES + body.size())
-            .put(PURPOSE.unsafeArray())
+        ByteBuffer.allocate(DOMAIN_SEPARATOR.size() + encodedKeyBytes + Long.BYTES + body.size())
+            .put(DOMAIN_SEPARATOR.unsafeArray())
             .put(key.namespace().toBytes().unsafeArray())
             .put((byte) (key instanceof RecordKey.Field ? 1 : 0))
             .putInt(key.key().size())
@@ -218,7 +221,7 @@ public final class SignedRecord {
 
   private static Optional<RecordVersion> changeVersionOf(Bytes envelope) {
     return bodyOf(envelope)
-        .map(body -> ByteBuffer.wrap(body.unsafeArray()).getLong(body.size() - 2 * Long.BYTES))
+        .map(body -> ByteBuffer.wrap(body.unsafeArray()).getLong(body.size() - TAIL_SIZE_BYTES))
         .map(RecordVersion::new);
   }
 

@@ -90,7 +90,7 @@ public final class VerifiedCoordination {
     this.read = new QuorumRead(result.firstRequest(), owner, replicas, writes, nowUnixSeconds);
   }
 
-  /** Returns why the network of {@code view} has no verified namespaces, if it has none. */
+  /** Returns a refusal if the network of {@code view} does not support verified namespaces. */
   public static Optional<Refusal> refusalOf(ClusterView view) {
     if (!view.settings().allowsVerifiedNamespaces()) {
       return Optional.of(

@@ -11,8 +11,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.PeerId;
 
 /**
- * A new voter's offer to bootstrap the Raft group automatically. A voter makes it if it has an
- * empty directory and a genesis, which describes the first view.
+ * A new voter's offer to bootstrap the Raft group automatically. A voter makes this offer if it has
+ * an empty directory and a genesis, which describes the first view.
  *
  * <p>Each initial voter draws a random <i>ticket</i> and stores it in its directory. A bootstrap
  * needs the tickets of <b>all</b> initial voters, and its ID is derived from them. A majority is
@@ -68,7 +68,8 @@ public record Candidacy(Bytes genesis, List<UUID> tickets) {
    * @param reports the replies of those that are reachable
    */
   public Step next(List<PeerId> others, List<BootstrapRules.Report> reports) {
-    if (tickets.size() > 1) {
+    boolean hasChosenBootstrap = tickets.size() > 1;
+    if (hasChosenBootstrap) {
       return new Step.Adopt(this);
     }
     Map<PeerId, Candidacy> offers = new HashMap<>();

@@ -20,10 +20,13 @@ public interface PenaltyReader {
 
   OracleQuorum quorum();
 
-  /** Returns the hash that the chain keeps of a report. It is computed here, not by a provider. */
+  /**
+   * Returns the hash that the chain keeps of a report. It is computed locally, not by a chain
+   * provider.
+   */
   Bytes hash(AuditedReport report);
 
-  /** Returns the hash that the chain keeps of a report's accounts; also computed here. */
+  /** Returns the hash that the chain keeps of a report's accounts, computed locally. */
   Bytes accountsHash(AuditedReport report);
 
   /**
@@ -31,6 +34,6 @@ public interface PenaltyReader {
    */
   Optional<Bytes> acceptedAccountsHash(Epoch epoch);
 
-  /** Returns the 32 bytes that an oracle signs for a revision of a report; also computed here. */
+  /** Returns the 32 bytes that an oracle signs for a revision of a report, computed locally. */
   Bytes digest(AuditedReport report, long revision);
 }

@@ -61,10 +61,13 @@ public interface PerformanceReader {
 
   boolean hasRole(IncentiveContract contract, Role role, OperatorId account);
 
-  /** Returns the hash that the chain keeps of a report. It is computed here, not by a provider. */
+  /**
+   * Returns the hash that the chain keeps of a report. It is computed locally, not by a chain
+   * provider.
+   */
   Bytes hash(EpochReport report);
 
-  /** Returns the 32 bytes that keys and accounts sign for this registry; also computed here. */
+  /** Returns the 32 bytes that keys and accounts sign for this registry, computed locally. */
   Bytes digest(RegistryMessage message);
 
   /**

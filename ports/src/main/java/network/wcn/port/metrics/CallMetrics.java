@@ -23,16 +23,16 @@ public final class CallMetrics {
    * and values.
    */
   public CallMetrics(Metrics metrics, String name, String... labels) {
-    String[] all = java.util.Arrays.copyOf(labels, labels.length + 2);
-    all[labels.length] = "future_name";
-    all[labels.length + 1] = name;
-    this.created = metrics.counter("futures_created_count", all);
-    this.started = metrics.counter("futures_started_count", all);
-    this.finished = metrics.counter("futures_finished_count", all);
-    this.cancelled = metrics.counter("futures_cancelled_count", all);
-    this.duration = metrics.summary("future_duration", all);
-    this.cancelledDuration = metrics.summary("future_cancelled_duration", all);
-    metrics.gauge("futures_in_flight", inFlight::sum, all);
+    String[] allLabels = java.util.Arrays.copyOf(labels, labels.length + 2);
+    allLabels[labels.length] = "future_name";
+    allLabels[labels.length + 1] = name;
+    this.created = metrics.counter("futures_created_count", allLabels);
+    this.started = metrics.counter("futures_started_count", allLabels);
+    this.finished = metrics.counter("futures_finished_count", allLabels);
+    this.cancelled = metrics.counter("futures_cancelled_count", allLabels);
+    this.duration = metrics.summary("future_duration", allLabels);
+    this.cancelledDuration = metrics.summary("future_cancelled_duration", allLabels);
+    metrics.gauge("futures_in_flight", inFlight::sum, allLabels);
   }
 
   /** Counts a call that has started. */

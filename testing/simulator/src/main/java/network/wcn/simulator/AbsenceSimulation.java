@@ -82,20 +82,23 @@ public final class AbsenceSimulation {
   private SimulationReport run() {
     new SimulatedAntiEntropy(world).begin();
     ReplicaSet replicas = keyspace.replicas(ShardId.of(LARGE_MAP.key()));
-    List<Integer> order = outages.shuffledSlots().stream().filter(replicas::contains).toList();
-    List<Integer> away = order.subList(0, random.nextInt(1, replicas.majority()));
-    List<Integer> staying = order.subList(away.size(), order.size());
+    List<Integer> shuffledReplicas =
+        outages.shuffledSlots().stream().filter(replicas::contains).toList();
+    List<Integer> away = shuffledReplicas.subList(0, random.nextInt(1, replicas.majority()));
+    List<Integer> staying = shuffledReplicas.subList(away.size(), shuffledReplicas.size());
 
     work();
     away.forEach(outages::switchOff);
     work();
-    idle(Math.round(Math.pow(world.settings.maxPauseHours(), random.nextDouble())), staying);
+    // Log-uniform, so that absences of hours and of months are both common.
+    long absenceHours = Math.round(Math.pow(world.settings.maxPauseHours(), random.nextDouble()));
+    idle(absenceHours, staying);
     if (random.nextBoolean()) {
       int fields = random.nextInt(100) == 0 ? LARGE_MAP_FIELDS : 20;
       staying.forEach(slot -> writeLargeMap(slot, fields));
       away.forEach(outages::switchOn);
       away.forEach(slot -> awaitCatchUp(slot, fields));
-      order.forEach(
+      shuffledReplicas.forEach(
           slot -> database(slot).delete(key -> key.namespace().equals(LARGE_MAP.namespace())));
     }
     outages.switchOff(staying.getFirst());

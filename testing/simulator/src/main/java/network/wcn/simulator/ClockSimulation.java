@@ -43,7 +43,10 @@ public final class ClockSimulation {
   private static final long YEAR_SECONDS = 365 * 86_400L;
   private static final List<Long> JUMP_SECONDS =
       List.of(90L, 7_200L, 90 * 86_400L, 10 * YEAR_SECONDS);
+
+  /** The error that is left after the first step of a two-step correction. */
   private static final long REMAINING_ERROR_SECONDS = 170;
+
   private static final int WRITES_PER_PHASE = 12;
   private static final int MAX_ATTEMPTS = 20;
 
@@ -53,12 +56,20 @@ public final class ClockSimulation {
    */
   private static final long REFUSAL_WINDOW_SECONDS = 1_800;
 
+  /** The range around the present in which a version could compete with a write or its retries. */
+  private static final long IMMINENT_FROM_MICROS = -200_000;
+
+  private static final long IMMINENT_UNTIL_MICROS = 30_000_000;
+
   private final World world;
   private final SplittableRandom random;
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<RecordKey> keys = new ArrayList<>();
   private final Map<RecordKey, Value> expected = new HashMap<>();
+
+  /** The highest Unix time that the clocks showed while they were wrong. */
   private long wrongUntilSeconds;
+
   private long answered;
   private long failed;
 
@@ -150,6 +161,11 @@ public final class ClockSimulation {
     work(true);
   }
 
+  /**
+   * Crashes one database, and then makes writes and checks them with reads.
+   *
+   * @param mayStayDown whether that database may stay down until the writes have ended
+   */
   private void work(boolean mayStayDown) {
     SimulatedDatabase crashed = world.operator(random.nextInt(world.operators.size())).database;
     crashed.crash();
@@ -224,7 +240,7 @@ public final class ClockSimulation {
               .readHeader(key)
               .map(header -> header.version().micros() - world.clocks.unixNanos() / 1_000)
               .orElse(Long.MIN_VALUE);
-      if (aheadMicros > -200_000 && aheadMicros < 30_000_000) {
+      if (aheadMicros > IMMINENT_FROM_MICROS && aheadMicros < IMMINENT_UNTIL_MICROS) {
         world.pass(aheadMicros * 1_000 + World.SECOND);
       }
     }

@@ -132,6 +132,7 @@ public final class CombinedSimulation {
     }
     return switch (random.nextInt(12)) {
       case 0 -> random.nextLong(12, 60) * HOUR_NANOS;
+      // Log-uniform, from one minute to five hours.
       case 1, 2, 3, 4, 5 -> ((long) Math.pow(300, random.nextDouble())) * 60 * World.SECOND;
       default -> random.nextLong(30 * World.SECOND);
     };
@@ -148,6 +149,9 @@ public final class CombinedSimulation {
     world.trace(() -> "rested " + nanos / World.SECOND + " s");
   }
 
+  /**
+   * While the faults may undo deletes, lets the model accept any value that a replica still holds.
+   */
   private void allowForStaleValues() {
     if (!faults.mayUndoDeletes()) {
       return;
@@ -249,14 +253,14 @@ public final class CombinedSimulation {
     if (world.operators.stream().anyMatch(each -> each.database.awaitsGcClockForSpace())) {
       deadline += GC_CLOCK_HOURS * HOUR_NANOS;
     }
-    long wait = 30 * World.SECOND;
+    long pauseNanos = 30 * World.SECOND;
     while (problem.get().isPresent()) {
       if (world.nowNanos() > deadline) {
         throw new SimulationException(guarantee, problem.get().orElseThrow());
       }
       world.wake();
-      idle(wait);
-      wait = Math.min(2 * wait, HOUR_NANOS / 4);
+      idle(pauseNanos);
+      pauseNanos = Math.min(2 * pauseNanos, HOUR_NANOS / 4);
     }
   }
 

@@ -46,9 +46,9 @@ public final class MixedSimulation {
   private final World world;
   private final SplittableRandom random;
   private final MixedWorkload workload;
-  private final Map<Integer, Long> returnedNanos = new HashMap<>();
+  private final Map<Integer, Long> returnedAtNanos = new HashMap<>();
   private OptionalInt awaySlot = OptionalInt.empty();
-  private int nextSpare = Keyspace.MIN_OPERATORS;
+  private int nextSpareSlot = Keyspace.MIN_OPERATORS;
 
   private MixedSimulation(long seed, SimulationSettings settings, Optional<Consumer<String>> log) {
     this.world = new World(seed, settings, World.Kind.MIXED);
@@ -127,7 +127,7 @@ public final class MixedSimulation {
     database(slot).restart();
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
     world.nodes().forEach(SimulatedNode::sampleClocks);
-    returnedNanos.put(slot, world.nowNanos());
+    returnedAtNanos.put(slot, world.nowNanos());
     world.wake();
     idle(Recovery.SETTLING_NANOS);
   }
@@ -137,11 +137,11 @@ public final class MixedSimulation {
    * copies from all the others.
    */
   private void replaceMember() {
-    if (nextSpare == world.operators.size()) {
+    if (nextSpareSlot == world.operators.size()) {
       return;
     }
     int leaver = awaySlot.orElseGet(this::anyMember);
-    int joiner = nextSpare++;
+    int joiner = nextSpareSlot++;
     world.trace(() -> "operator %d replaces %d".formatted(joiner, leaver));
     List<Integer> next = new ArrayList<>(members());
     next.set(next.indexOf(leaver), joiner);
@@ -160,7 +160,7 @@ public final class MixedSimulation {
       idle(Recovery.SETTLING_NANOS);
     }
     awaySlot.ifPresent(this::bringBack);
-    returnedNanos.put(joiner, world.nowNanos());
+    returnedAtNanos.put(joiner, world.nowNanos());
     idle(Recovery.SETTLING_NANOS);
     // What a read returns may depend on which replicas answer first.
     IntStream.range(0, 3).forEach(_ -> workload.readAll());
@@ -175,7 +175,7 @@ public final class MixedSimulation {
     if (database(slot).runsReference && database(slot).isUp()) {
       world.trace(() -> "operator " + slot + " switches");
       database(slot).switchFromReference();
-      returnedNanos.put(slot, world.nowNanos());
+      returnedAtNanos.put(slot, world.nowNanos());
     }
   }
 
@@ -193,7 +193,7 @@ public final class MixedSimulation {
         record
             .certainState()
             .filter(state -> state.isSurelyLive(world.clocks.unixSeconds()))
-            .filter(_ -> record.establishedNanos() < returnedNanos.getOrDefault(slot, 0L));
+            .filter(_ -> record.establishedNanos() < returnedAtNanos.getOrDefault(slot, 0L));
     Optional<StoredRecord> stored = database(slot).store.read(record.key);
     if (missed.isPresent()
         && !stored.map(StoredRecord::payload).equals(missed.map(RecordModel.State::value))) {

@@ -58,7 +58,7 @@ public final class OutageSimulation {
   private final Outages outages;
   private final FinalReads reads;
   private final Recovery recovery;
-  private final long workNanos;
+  private final long workPeriodNanos;
 
   private OutageSimulation(long seed, SimulationSettings settings) {
     this.world = new World(seed, settings, World.Kind.WITH_OUTAGES);
@@ -70,7 +70,7 @@ public final class OutageSimulation {
     this.outages = new Outages(world, history);
     this.reads = new FinalReads(workload, history, settings);
     this.recovery = new Recovery(world, history, workload, faults);
-    this.workNanos = settings.faultSeconds() * World.SECOND / 2;
+    this.workPeriodNanos = settings.faultSeconds() * World.SECOND / 2;
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
@@ -111,7 +111,7 @@ public final class OutageSimulation {
 
   private void workAndSwitchOff() {
     faults.startLongOutage();
-    outages.backUpWithin(workNanos);
+    outages.backUpWithin(workPeriodNanos);
     work();
     // If a replica missed a delete whose tombstone the others have purged, a read needs
     // more than a majority.
@@ -158,15 +158,15 @@ public final class OutageSimulation {
 
   private void work() {
     world.network.setLossPercent(world.settings.lossPercent());
-    workload.workFor(workNanos);
-    workload.pass(workNanos);
+    workload.workFor(workPeriodNanos);
+    workload.pass(workPeriodNanos);
   }
 
   /** Cuts the power while clients work, at once or machine by machine, and lets time pass. */
   private void switchAllOff() {
     work();
-    long gapNanos = random.nextBoolean() ? 0 : workNanos / world.operators.size();
-    workload.workFor(workNanos);
+    long gapNanos = random.nextBoolean() ? 0 : workPeriodNanos / world.operators.size();
+    workload.workFor(workPeriodNanos);
     for (int slot : outages.shuffledSlots()) {
       outages.switchOff(slot);
       workload.pass(gapNanos);
@@ -192,8 +192,8 @@ public final class OutageSimulation {
     for (int slot : slots) {
       outages.switchOn(slot);
       if (random.nextInt(4) == 0) {
-        workload.workFor(workNanos / 8);
-        world.after(workNanos, world.operator(slot).database::compact);
+        workload.workFor(workPeriodNanos / 8);
+        world.after(workPeriodNanos, world.operator(slot).database::compact);
       }
       workload.pass(random.nextLong(maxGapNanos));
     }

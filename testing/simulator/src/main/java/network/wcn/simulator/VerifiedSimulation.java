@@ -87,14 +87,14 @@ public final class VerifiedSimulation {
    */
   private void work() {
     long lengthNanos = world.settings.faultSeconds() * World.SECOND / ROUNDS;
-    int order = random.nextInt(4);
-    if (order == 0) {
+    int startStage = random.nextInt(4);
+    if (startStage == 0) {
       letClientsWorkFor(lengthNanos);
       owner.workFor(lengthNanos);
       return;
     }
     // Joiners copy about ten seconds after a migration began.
-    long waitNanos = owner.headStartNanos() + (order - 1) * 6L * World.SECOND;
+    long waitNanos = owner.headStartNanos() + (startStage - 1) * 6L * World.SECOND;
     if (random.nextBoolean()) {
       liar.delayMigrationsFor(waitNanos + lengthNanos);
     }
@@ -137,9 +137,9 @@ public final class VerifiedSimulation {
   }
 
   /**
-   * Checks that enough honest replicas hold each write. One may lack it, even in a replica set
-   * without the liar, which may join the set later. If disks fail, a second one may lack it,
-   * because its rebuild may have run before the write reached the sources.
+   * Checks that enough honest replicas hold each write. One replica may lack the write, even in a
+   * replica set without the liar. If disks fail, a second replica may lack it, because a rebuild
+   * may have run before the write reached the sources.
    */
   private void requireEnoughCopies() {
     int maxLacking = world.scenario.breaksDisks() ? 2 : 1;

@@ -68,7 +68,7 @@ public final class ClusterKeyCheck {
     FOR,
     AGAINST_BY_CHECK_VALUE,
     AGAINST_BY_ADDRESS,
-    SILENT
+    NONE
   }
 
   private ClusterKeyCheck() {}
@@ -134,7 +134,7 @@ public final class ClusterKeyCheck {
     }
     return nodes.stream().anyMatch(ClusterKeyCheck::hasImpossibleAddress)
         ? Evidence.AGAINST_BY_ADDRESS
-        : Evidence.SILENT;
+        : Evidence.NONE;
   }
 
   /** Returns how many addresses share their first 16 bits with an earlier one. */

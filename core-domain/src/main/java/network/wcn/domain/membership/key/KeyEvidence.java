@@ -21,7 +21,7 @@ import network.wcn.domain.membership.Ipv4Address;
  *
  * @param self the peer ID under which the contract may list the server
  * @param ownAddresses the addresses of its machine, and its public address
- * @param expectsListing whether its settings say at which of them it is listed
+ * @param expectsListing whether the server's settings name the address at which it should be listed
  * @param callers the address from which each node has called last
  * @see "docs/internals/contract.md#checking-the-cluster-key"
  */

@@ -46,7 +46,8 @@ public final class PeerConnectionPolicy {
    * Returns the nodes to be connected to from now on.
    *
    * @param nodesByOperator all candidate nodes
-   * @param stake by an operator's index in that list, 0 or more in any unit
+   * @param stake returns the stake of the operator at an index of that list; not negative, in any
+   *     unit
    * @param connected the nodes that are reachable now; only these can be kept
    * @param seconds the time since the last call
    * @param random returns numbers from 0 (inclusive) to 1 (exclusive)

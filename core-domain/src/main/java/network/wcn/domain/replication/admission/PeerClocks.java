@@ -74,6 +74,7 @@ public final class PeerClocks {
       }
     }
     Arrays.sort(offsets, 0, count);
+    // Take the median. Of two middle values, prefer the one nearer to the local clock.
     long lower = offsets[(count - 1) / 2];
     long upper = offsets[count / 2];
     return Math.abs(lower) < Math.abs(upper) ? lower : upper;

@@ -86,10 +86,14 @@ public final class ShardComparison {
     return compare(false);
   }
 
-  private Effect.Compare compare(boolean listed) {
+  private Effect.Compare compare(boolean listsRecords) {
     return new Effect.Compare(
         new ShardPage.Request(
-            shard, cursor, listed ? LISTED_RECORDS : hashedRecords, listed, nowUnixSeconds));
+            shard,
+            cursor,
+            listsRecords ? LISTED_RECORDS : hashedRecords,
+            listsRecords,
+            nowUnixSeconds));
   }
 
   /** Compares the pages of all replicas that replied, and returns the next effect. */
@@ -115,19 +119,21 @@ public final class ShardComparison {
 
   /** Returns the records up to {@code end} that are not identical in all pages. */
   private static List<Difference> differences(List<ShardPage> pages, Optional<RecordKey> end) {
-    SortedMap<RecordKey, Map<Long, Integer>> hashes = new TreeMap<>(RecordOrder.INSTANCE);
+    SortedMap<RecordKey, Map<Long, Integer>> replicaCountsByHash =
+        new TreeMap<>(RecordOrder.INSTANCE);
     for (ShardPage page : pages) {
       for (ShardPage.Entry entry : page.records()) {
-        hashes
+        replicaCountsByHash
             .computeIfAbsent(entry.key(), unused -> new LinkedHashMap<>())
             .merge(entry.hash(), 1, Integer::sum);
       }
     }
     List<Difference> differing = new ArrayList<>();
-    hashes.forEach((key, counts) -> {
+    replicaCountsByHash.forEach((key, counts) -> {
       boolean isCovered = end.isEmpty() || RecordOrder.INSTANCE.compare(key, end.get()) <= 0;
       if (isCovered && !counts.containsValue(pages.size())) {
-        differing.add(new Difference(key, counts.size() == 1 && counts.containsValue(1)));
+        boolean isLone = counts.size() == 1 && counts.containsValue(1);
+        differing.add(new Difference(key, isLone));
       }
     });
     return differing;

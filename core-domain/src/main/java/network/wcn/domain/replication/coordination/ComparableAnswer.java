@@ -13,8 +13,9 @@ import network.wcn.domain.replication.RequestTrailer.Detail;
 /**
  * One replica's answer to a read of a record, in a form that shows whether a quorum agrees.
  *
- * @param exact whether the replica sent the record's header; replicas of the reference do not
- * @param header the header of the stored record, even if it is deleted or expired; only if exact
+ * @param hasMetadata whether the replica sent the record's header; replicas of the reference do not
+ * @param header the header of the stored record, even if it is deleted or expired; empty without
+ *     metadata
  * @param expiration the expiration of the live record, if there is one
  * @param version the version of the live record, if there is one and the answer includes it
  * @param valueHash {@link ReplicaMetadata#hash} of the live record's value, if the answer includes
@@ -22,7 +23,7 @@ import network.wcn.domain.replication.RequestTrailer.Detail;
  * @param value the live record itself, if it was requested
  */
 record ComparableAnswer(
-    boolean exact,
+    boolean hasMetadata,
     Optional<RecordHeader> header,
     Optional<Expiration> expiration,
     Optional<RecordVersion> version,
@@ -116,7 +117,7 @@ record ComparableAnswer(
 
   /** Returns whether the two answers are equal in everything that both include. */
   boolean agreesWith(ComparableAnswer other) {
-    if (exact && other.exact) {
+    if (hasMetadata && other.hasMetadata) {
       return header.equals(other.header) && equalIfKnown(valueHash, other.valueHash);
     }
     return expiration.equals(other.expiration)

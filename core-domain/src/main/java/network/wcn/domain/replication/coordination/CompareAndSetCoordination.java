@@ -91,6 +91,7 @@ final class CompareAndSetCoordination extends Proposer {
       RecordKey key, RecordVersion promised, long jitterSeed, CoordinationContext context) {
     super(context, new RecordVersion(promised.micros() + 1), jitterSeed);
     this.kind = Kind.SETTLEMENT;
+    // A settlement writes nothing new: this placeholder only supplies the record's key.
     this.write = new Operation.Del(key, promised);
     this.rule = (log, unused, ignored) -> new DecisionLog.Proposal(log, Answer.Decided.CONFLICT);
     this.request = Optional.empty();
@@ -156,7 +157,7 @@ final class CompareAndSetCoordination extends Proposer {
       settleKeyLog(votes);
       return;
     }
-    int timeout = calls.newRound();
+    int timeoutTimerId = calls.newRound();
     examine(
         (call, reply) -> {
           if (call.round() == votes.round()) {
@@ -166,25 +167,25 @@ final class CompareAndSetCoordination extends Proposer {
             }
           }
         },
-        wake -> {
-          if (wake == timeout) {
+        timerId -> {
+          if (timerId == timeoutTimerId) {
             settleKeyLog(votes);
           }
         });
     votes.askAll();
-    calls.wakeAfter(timeout, ALL_VOTES_TIMEOUT);
+    calls.wakeAfter(timeoutTimerId, ALL_VOTES_TIMEOUT);
   }
 
   /** Completes or cancels any open atomic update of the key, which may write this record too. */
   private void settleKeyLog(BallotRound promises) {
-    List<LogStatus> keyLog =
+    List<LogStatus> keyLogStatuses =
         promises.details().stream()
-            .map(each ->
-                each instanceof ReplicaMetadata.BesideKeyLog(var unused, var status)
+            .map(metadata ->
+                metadata instanceof ReplicaMetadata.BesideKeyLog(var unused, var status)
                     ? status
                     : LogStatus.NONE)
             .toList();
-    if (kind == Kind.SETTLEMENT || LogStatus.areSettled(keyLog)) {
+    if (kind == Kind.SETTLEMENT || LogStatus.areSettled(keyLogStatuses)) {
       findRecord(promises, /* areVotesCurrent= */ true);
       return;
     }
@@ -192,7 +193,7 @@ final class CompareAndSetCoordination extends Proposer {
     settle(
         List.of(
             KeyCoordination.settling(
-                key, LogStatus.highestPromise(keyLog), ballot().micros(), context)),
+                key, LogStatus.highestPromise(keyLogStatuses), ballot().micros(), context)),
         () -> findRecord(promises, /* areVotesCurrent= */ false));
   }
 
@@ -216,9 +217,11 @@ final class CompareAndSetCoordination extends Proposer {
             .toList();
     boolean needsValue = write instanceof Operation.SetExp;
     boolean lacksMap = areVotesCurrent && promises.lacksMap();
-    if (areVotesCurrent
-        && !needsValue
-        && digests.stream().map(log::appliedTo).distinct().count() == 1) {
+    boolean arePromisesEnough =
+        areVotesCurrent
+            && !needsValue
+            && digests.stream().map(log::appliedTo).distinct().count() == 1;
+    if (arePromisesEnough) {
       decide(log, digests, lacksMap, promises);
       return;
     }

@@ -123,8 +123,8 @@ public abstract sealed class Coordination
   }
 
   /** Reports that the timer of a {@link CoordinatorEffect.WakeAfter} has fired. */
-  public final List<CoordinatorEffect> onWake(int wake) {
-    wakeUp(wake);
+  public final List<CoordinatorEffect> onWake(int timerId) {
+    wakeUp(timerId);
     return calls.takeEffects();
   }
 
@@ -148,6 +148,6 @@ public abstract sealed class Coordination
 
   abstract void onReply(PendingCalls.Pending call, ReplicaReply reply);
 
-  /** Handles the expiry of the timer with the ID {@code wake}. */
-  abstract void wakeUp(int wake);
+  /** Handles the expiry of the timer with the ID {@code timerId}. */
+  abstract void wakeUp(int timerId);
 }

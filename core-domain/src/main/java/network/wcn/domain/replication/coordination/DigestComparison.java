@@ -41,7 +41,7 @@ final class DigestComparison {
   enum State {
     /** The comparison is waiting for replies. */
     COMPARING,
-    /** A quorum has sent equal digests, and one of them the page if it is wanted. */
+    /** A quorum has sent equal digests. If the page is needed, one of its replicas has sent it. */
     AGREED,
     /** No quorum agreed in either attempt. */
     DIFFERENT,
@@ -188,10 +188,10 @@ final class DigestComparison {
     }
   }
 
-  void onWake(int wake) {
-    if (isDeciding() && wake == hedgeTimerId) {
+  void onWake(int timerId) {
+    if (isDeciding() && timerId == hedgeTimerId) {
       askUpTo(plan.order().size());
-    } else if (isDeciding() && wake == stragglerTimerId) {
+    } else if (isDeciding() && timerId == stragglerTimerId) {
       agreedDigest = digestOfQuorum();
       if (agreedDigest == null) {
         tryAgain();
@@ -218,9 +218,9 @@ final class DigestComparison {
   }
 
   /**
-   * Queries further replicas, up to {@code count} in total. The first one is asked for the page at
-   * once, except in a later segment, which may have only deleted fields whose headers are not
-   * needed.
+   * Queries further replicas, up to {@code count} in total. In the map's first segment, the first
+   * replica is asked for the whole page instead of a digest. A later segment may have only deleted
+   * fields, so its page is fetched only when needed.
    */
   private void askUpTo(int count) {
     ReplicaRequest digestRequest =

@@ -161,24 +161,24 @@ final class KeyCoordination extends Proposer {
             .map(KeyPromise.class::cast)
             .filter(promise -> promise.recordLogs().size() == 1 + selection.fields().size())
             .toList();
-    Optional<KeyLog> highest = logIn(votes.highestAccepted());
-    if (highest.isEmpty() || promises.size() < votes.granted().size()) {
+    Optional<KeyLog> latestLog = logIn(votes.highestAccepted());
+    if (latestLog.isEmpty() || promises.size() < votes.granted().size()) {
       refuse(Refusal.internal("this node cannot read the key's log of atomic updates"));
     } else if (operation.isEmpty()) {
       acceptAndCommit(
-          highest.get(),
+          latestLog.get(),
           context.quorum().replicas(),
           () -> calls.answer(StorageResponse.of(Answer.Done.INSTANCE)));
-    } else if (!highest.get().writes().isEmpty() && !isCommitted(votes, promises)) {
+    } else if (!latestLog.get().writes().isEmpty() && !isCommitted(votes, promises)) {
       acceptAndCommit(
-          highest.get(),
+          latestLog.get(),
           votes.granted().keySet(),
           () -> {
             committedBallot = ballot();
             prepareAgain();
           });
     } else {
-      settleRecordLogs(highest.get(), votes, promises);
+      settleRecordLogs(latestLog.get(), votes, promises);
     }
   }
 
@@ -244,7 +244,7 @@ final class KeyCoordination extends Proposer {
   }
 
   /** Has a quorum accept {@code log} and commit its writes, and then runs {@code whenDone}. */
-  private void acceptAndCommit(KeyLog log, Collection<Integer> first, Runnable whenDone) {
+  private void acceptAndCommit(KeyLog log, Collection<Integer> firstReplicas, Runnable whenDone) {
     MapKey key = selection.key();
     RecordVersion ballot = ballot();
     Bytes encoded = KeyLogFormat.encode(log);
@@ -261,7 +261,7 @@ final class KeyCoordination extends Proposer {
         };
     propose(
         new ReplicaRequest.AcceptKey(key, ballot, encoded),
-        first,
+        firstReplicas,
         log.writes().isEmpty()
             ? whenDone
             : () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));

@@ -53,6 +53,8 @@ final class KeyReadCoordination extends Coordination {
    */
   private static final Duration MIN_HEDGE_DELAY = Duration.ofMillis(20);
 
+  private static final int NO_TIMER = -1;
+
   /** One replica's reply. Replies are compared by {@code digest}. */
   private record Reply(OfKey metadata, KeyView digest, boolean hasValues) {}
 
@@ -65,7 +67,7 @@ final class KeyReadCoordination extends Coordination {
   private Failures failures;
   private int roundCount;
   private int round;
-  private int retryTimerId = -1;
+  private int retryTimerId = NO_TIMER;
   private boolean isReadingUnderBallot;
 
   KeyReadCoordination(Operation.ReadKey read, CoordinationContext context) {
@@ -93,7 +95,7 @@ final class KeyReadCoordination extends Coordination {
   private void beginRound() {
     roundCount++;
     round = calls.newRound();
-    retryTimerId = -1;
+    retryTimerId = NO_TIMER;
     requestedDetails.clear();
     replies.clear();
     failedReplicas.clear();
@@ -148,8 +150,9 @@ final class KeyReadCoordination extends Coordination {
   private boolean tryAnswer(KeyView digest) {
     Map<Integer, Reply> agreeing = new LinkedHashMap<>(replies);
     agreeing.values().removeIf(reply -> !reply.digest.equals(digest));
-    Optional<Reply> full = agreeing.values().stream().filter(Reply::hasValues).findFirst();
-    if (full.isEmpty()
+    Optional<Reply> replyWithValues =
+        agreeing.values().stream().filter(Reply::hasValues).findFirst();
+    if (replyWithValues.isEmpty()
         || !digest.covers(selection)
         || !context.quorum().isReachedBy(agreeing.keySet())
         || !hasNoPartialUpdate(agreeing)) {
@@ -167,7 +170,7 @@ final class KeyReadCoordination extends Coordination {
         && hasJustExpired(digest, now)) {
       return false;
     }
-    KeyView view = full.get().metadata.view();
+    KeyView view = replyWithValues.get().metadata.view();
     calls.answer(
         StorageResponse.of(new Answer.Snapshot(view.snapshot(context.nowUnixSeconds()).at(now))));
     return true;
@@ -244,13 +247,13 @@ final class KeyReadCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
-    if (calls.isAnswered() || nested.wakeUp(wake) || isReadingUnderBallot) {
+  void wakeUp(int timerId) {
+    if (calls.isAnswered() || nested.wakeUp(timerId) || isReadingUnderBallot) {
       return;
     }
-    if (wake == round) {
+    if (timerId == round) {
       askOthers();
-    } else if (wake == retryTimerId) {
+    } else if (timerId == retryTimerId) {
       retry();
     }
   }
@@ -278,12 +281,13 @@ final class KeyReadCoordination extends Coordination {
         LogStatus.highestPromise(replies.values().stream().map(r -> r.metadata.log()).toList());
     ReadPlan plan = context.plan();
     Duration hedgeDelay = Collections.max(List.of(plan.hedgeDelay(), MIN_HEDGE_DELAY));
+    long jitterSeed = clockMillis ^ selection.fields().hashCode();
     nested.begin(
         KeyCoordination.reading(
             read,
             now,
             Collections.max(List.of(promised, new RecordVersion(now * 1_000))),
-            clockMillis ^ selection.fields().hashCode(),
+            jitterSeed,
             context.withPlan(new ReadPlan(plan.order(), plan.first(), hedgeDelay))),
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)

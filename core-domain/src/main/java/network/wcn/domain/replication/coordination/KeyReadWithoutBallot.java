@@ -81,10 +81,12 @@ final class KeyReadWithoutBallot extends Coordination {
       logs.put(call.replica(), keyMetadata.log());
     }
     Optional<RecordVersion> latestBallot = latestPossiblyChosen();
-    if (previousAttempt.isPresent()
-        && latestBallot
-            .filter(ballot -> !ballot.isAfter(previousAttempt.get().ballot))
-            .isPresent()) {
+    boolean isUnchangedSinceRead =
+        previousAttempt.isPresent()
+            && latestBallot
+                .filter(ballot -> !ballot.isAfter(previousAttempt.get().ballot))
+                .isPresent();
+    if (isUnchangedSinceRead) {
       KeySnapshot snapshot =
           previousAttempt.get().view.snapshot(nowUnixMillis / 1_000).at(nowUnixMillis);
       calls.answer(StorageResponse.of(new Answer.Snapshot(snapshot)));
@@ -105,8 +107,9 @@ final class KeyReadWithoutBallot extends Coordination {
   }
 
   /**
-   * Returns whether the update of that ballot is on a quorum, or was never chosen. A later log
-   * either repeats its writes, or has replaced them, which a proposer does only in those two cases.
+   * Returns whether the update of that ballot is on a quorum, or was never chosen. A log with a
+   * higher ballot is evidence too: a proposer keeps the earlier writes in its log unless they are
+   * on a quorum or were never chosen.
    */
   private boolean isComplete(RecordVersion ballot) {
     Function<LogStatus.Holds, Set<Integer>> replicasAtOrAboveBallot =
@@ -135,8 +138,8 @@ final class KeyReadWithoutBallot extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
-    boolean unused = nested.wakeUp(wake);
+  void wakeUp(int timerId) {
+    boolean unused = nested.wakeUp(timerId);
   }
 
   @Override

@@ -34,8 +34,9 @@ import network.wcn.domain.replication.reads.ExactExpiry;
 
 /**
  * Merges the {@link KeyView}s of a quorum into one. Records on which they agree are taken as they
- * are. The others are read as in a plain read, with read repair and the rules for old values. An
- * instance is used once.
+ * are. The others are read as in a plain read, with read repair and the rules for old values.
+ * {@link KeySelection} defines <em>named</em> records and <em>leading</em> fields. An instance is
+ * used once.
  */
 final class KeyViewMerge {
   /** Limits memory use, because each read may return a large value from every replica. */
@@ -89,8 +90,8 @@ final class KeyViewMerge {
    * @param changed records that may have been written since the views were read
    */
   void begin(
-      Map<Integer, Optional<KeyView>> views, Set<RecordKey> changed, Consumer<KeyView> then) {
-    whenMerged = then;
+      Map<Integer, Optional<KeyView>> views, Set<RecordKey> changed, Consumer<KeyView> onMerged) {
+    whenMerged = onMerged;
     List<RecordKey> keys = selection.named();
     Map<Integer, KeyView> usableViews = new LinkedHashMap<>();
     views.forEach((replica, view) ->
@@ -236,6 +237,7 @@ final class KeyViewMerge {
    */
   private void finish() {
     MapHeader mapHeader = MapHeader.of(header);
+    // Index 0 is the key's single record, which is not a field.
     for (int i = 1; i < named.size(); i++) {
       named.set(
           i,

@@ -35,6 +35,9 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
  * @see "docs/internals/consistency.md#listing"
  */
 final class ListCoordination extends Coordination {
+
+  private static final int ONLY_ROUND = 0;
+
   private final Operation.ListKeys list;
   private final Keyspace primary;
 
@@ -70,7 +73,7 @@ final class ListCoordination extends Coordination {
     calls.askAll(
         members,
         Purpose.QUERY,
-        0,
+        ONLY_ROUND,
         new ReplicaRequest.ListKeys(
             new Operation.ListKeys(list.namespace(), list.prefix(), list.from(), keysPerOperator),
             context.nowUnixSeconds()));
@@ -84,7 +87,7 @@ final class ListCoordination extends Coordination {
     if (reply instanceof ReplicaReply.Answered(StorageResponse response)) {
       recordReply(call.replica(), response);
     }
-    boolean isLastReply = calls.outstanding(Purpose.QUERY, 0) == 0;
+    boolean isLastReply = calls.outstanding(Purpose.QUERY, ONLY_ROUND) == 0;
     if (keyspaces().allMatch(this::lacksOnlyAMinority)
         || (isLastReply && haveQuorumsWithout(slot -> !pages.containsKey(slot)))) {
       calls.answer(merge());
@@ -154,5 +157,5 @@ final class ListCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {}
+  void wakeUp(int timerId) {}
 }

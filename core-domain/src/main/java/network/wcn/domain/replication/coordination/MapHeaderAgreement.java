@@ -32,7 +32,7 @@ final class MapHeaderAgreement extends Coordination {
    */
   private record Call(Coordination read, CoordinatorEffect.Ask ask, boolean isRepeated) {}
 
-  private record Timer(Coordination read, int wake) {}
+  private record Timer(Coordination read, int timerId) {}
 
   private final MapKey map;
   private final Supplier<Coordination> readFactory;
@@ -94,13 +94,15 @@ final class MapHeaderAgreement extends Coordination {
         MapHeader.of(replicaHeader)
             .rangeVersion()
             .compareTo(MapHeader.of(newestHeader).rangeVersion());
-    if (order < 0 && !call.isRepeated) {
+    boolean isReplicaBehind = order < 0;
+    boolean isReplicaAhead = order > 0;
+    if (isReplicaBehind && !call.isRepeated) {
       calls.repair(
           pending.replica(), pending.round(), MapHeader.keyOf(map), newestHeader.orElseThrow());
       return;
     }
-    newestHeader = order > 0 ? replicaHeader : newestHeader;
-    if (order > 0 && hasCountedReply && restarts++ < MAX_RESTARTS) {
+    newestHeader = isReplicaAhead ? replicaHeader : newestHeader;
+    if (isReplicaAhead && hasCountedReply && restarts++ < MAX_RESTARTS) {
       currentRead.refuse(Refusal.internal("the read has started over"));
       currentRead = readFactory.get();
       hasCountedReply = false;
@@ -116,18 +118,18 @@ final class MapHeaderAgreement extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
-    Timer timer = timers.get(wake);
-    forwardEffects(timer.read, timer.read.onWake(timer.wake));
+  void wakeUp(int timerId) {
+    Timer timer = timers.get(timerId);
+    forwardEffects(timer.read, timer.read.onWake(timer.timerId));
   }
 
   private void forwardEffects(Coordination read, List<CoordinatorEffect> effects) {
     for (CoordinatorEffect effect : effects) {
       switch (effect) {
         case CoordinatorEffect.Ask ask -> send(new Call(read, ask, /* isRepeated= */ false));
-        case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
+        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> {
           calls.wakeAfter(timers.size(), delay);
-          timers.add(new Timer(read, wake));
+          timers.add(new Timer(read, timerId));
         }
         case CoordinatorEffect.Answer(var response) -> {
           if (read.equals(currentRead)) {

@@ -100,10 +100,10 @@ final class MapReadCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
-    comparisons.getLast().onWake(wake);
+  void wakeUp(int timerId) {
+    comparisons.getLast().onWake(timerId);
     if (delayedRepair != null) {
-      delayedRepair.onWake(wake);
+      delayedRepair.onWake(timerId);
     }
     advance();
   }

@@ -60,7 +60,11 @@ final class MergedRecordRead {
   /** The latest repair that was sent to each replica. */
   private final Map<Integer, Optional<StoredRecord>> sentRepairs = new HashMap<>();
 
-  /** {@code whenRead} receives the record that a quorum holds, even if it is expired or deleted. */
+  /**
+   * Prepares a read.
+   *
+   * @param whenRead receives the record that a quorum holds, even if it is expired or deleted
+   */
   MergedRecordRead(
       RecordKey key,
       PendingCalls calls,
@@ -103,10 +107,12 @@ final class MergedRecordRead {
 
   private void onAnswered(int replica, ReplicaReply reply) {
     Optional<ReplicaState> state =
-        reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Found found, var m))
+        reply
+                instanceof
+                ReplicaReply.Answered(StorageResponse.Succeeded(Answer.Found found, var metadata))
             ? ReplicaState.of(
                 found.record(),
-                paused.unwrap(replica, m),
+                paused.unwrap(replica, metadata),
                 context.nowUnixSeconds(),
                 paused.gcHorizonSeconds(replica))
             : Optional.of(ReplicaState.NOTHING)

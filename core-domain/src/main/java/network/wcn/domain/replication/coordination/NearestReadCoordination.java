@@ -21,9 +21,9 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * Answers a read from one replica, which {@link NearestRead} has allowed. If that replica fails or
  * is slow, a majority answers instead.
  *
- * <p>One replica cannot notice that it has missed a write. So the occasional read whose plan
- * contacts all replicas is repeated on them after the answer, which repairs the records that are
- * read often.
+ * <p>One replica cannot notice that it has missed a write. The read plan occasionally selects all
+ * replicas. Such a read is repeated on all of them after the client has its answer, which repairs
+ * the records that are read often.
  */
 final class NearestReadCoordination extends Coordination {
   private static final Duration FALLBACK_DELAY = Duration.ofMillis(250);
@@ -106,8 +106,8 @@ final class NearestReadCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
-    if (!nested.wakeUp(wake) && !hasAskedMajority && !calls.isAnswered()) {
+  void wakeUp(int timerId) {
+    if (!nested.wakeUp(timerId) && !hasAskedMajority && !calls.isAnswered()) {
       askMajority();
     }
   }

@@ -44,8 +44,8 @@ final class NestedCoordinations {
   }
 
   /** Forwards a timer to the child that set it; returns false if no child set it. */
-  boolean wakeUp(int wake) {
-    Origin origin = byRound.remove(wake);
+  boolean wakeUp(int timerId) {
+    Origin origin = byRound.remove(timerId);
     if (origin != null) {
       forwardEffects(origin.child, origin.child.coordination.onWake(origin.number));
     }
@@ -62,8 +62,8 @@ final class NestedCoordinations {
       switch (effect) {
         case CoordinatorEffect.Ask(int call, int replica, var request, var unused) ->
             calls.ask(replica, Purpose.QUERY, roundFor(child, call), request);
-        case CoordinatorEffect.WakeAfter(int wake, var delay) ->
-            calls.wakeAfter(roundFor(child, wake), delay);
+        case CoordinatorEffect.WakeAfter(int timerId, var delay) ->
+            calls.wakeAfter(roundFor(child, timerId), delay);
         case CoordinatorEffect.Answer(var response) -> {
           if (!calls.isAnswered()) {
             child.whenAnswered.accept(response);

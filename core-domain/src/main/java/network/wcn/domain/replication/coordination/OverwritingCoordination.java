@@ -20,10 +20,15 @@ import org.jspecify.annotations.Nullable;
  * version}, it is repeated as an {@link Overwrite}.
  */
 final class OverwritingCoordination extends Coordination {
-  private static final int WAKE_OVERWRITE = -1;
+  private static final int OVERWRITE_TIMER_ID = -1;
 
   /** The time after which a replica counts as slow. The plan of a write has no such estimate. */
   private static final Duration HEDGE_DELAY = Duration.ofMillis(50);
+
+  /** The purpose of a call identifies the step that made it. */
+  private static final Purpose PLAIN_STEP = Purpose.QUERY;
+
+  private static final Purpose OVERWRITE_STEP = Purpose.REPAIR;
 
   private final Operation.Write write;
   private final Coordination plainWrite;
@@ -35,7 +40,7 @@ final class OverwritingCoordination extends Coordination {
   /** The timers of both steps, indexed by the number that the caller reports. */
   private final List<Timer> timers = new ArrayList<>();
 
-  private record Timer(Purpose step, int wake) {}
+  private record Timer(Purpose step, int timerId) {}
 
   OverwritingCoordination(Operation.Write write, CoordinationContext context) {
     super(context);
@@ -43,16 +48,13 @@ final class OverwritingCoordination extends Coordination {
     this.plainWrite = Coordination.of(write, context);
   }
 
-  /**
-   * Calls of the plain write have the purpose {@code QUERY}, those of the overwrite {@code REPAIR}.
-   */
   private Coordination coordinationOf(Purpose step) {
-    return step == Purpose.QUERY ? plainWrite : Objects.requireNonNull(overwrite);
+    return step == PLAIN_STEP ? plainWrite : Objects.requireNonNull(overwrite);
   }
 
   @Override
   void askFirst() {
-    forwardEffects(Purpose.QUERY, plainWrite.begin());
+    forwardEffects(PLAIN_STEP, plainWrite.begin());
   }
 
   @Override
@@ -60,19 +62,19 @@ final class OverwritingCoordination extends Coordination {
     if (!isBlocked && reply.isRefused(Refusal.Kind.FUTURE_VERSION)) {
       // An unresponsive replica must not keep the plain write undecided until the deadline.
       isBlocked = true;
-      calls.wakeAfter(WAKE_OVERWRITE, HEDGE_DELAY);
+      calls.wakeAfter(OVERWRITE_TIMER_ID, HEDGE_DELAY);
     }
     forwardEffects(call.purpose(), coordinationOf(call.purpose()).onReply(call.round(), reply));
   }
 
   @Override
-  void wakeUp(int wake) {
-    if (wake == WAKE_OVERWRITE) {
+  void wakeUp(int timerId) {
+    if (timerId == OVERWRITE_TIMER_ID) {
       beginOverwrite();
       return;
     }
-    Timer timer = timers.get(wake);
-    forwardEffects(timer.step, coordinationOf(timer.step).onWake(timer.wake));
+    Timer timer = timers.get(timerId);
+    forwardEffects(timer.step, coordinationOf(timer.step).onWake(timer.timerId));
   }
 
   private void forwardEffects(Purpose step, List<CoordinatorEffect> effects) {
@@ -80,11 +82,11 @@ final class OverwritingCoordination extends Coordination {
       switch (effect) {
         case CoordinatorEffect.Ask(int call, int replica, var request, var unused) ->
             calls.ask(replica, step, call, request);
-        case CoordinatorEffect.WakeAfter(int wake, var delay) -> {
+        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> {
           calls.wakeAfter(timers.size(), delay);
-          timers.add(new Timer(step, wake));
+          timers.add(new Timer(step, timerId));
         }
-        case CoordinatorEffect.Answer(var response) when step == Purpose.QUERY ->
+        case CoordinatorEffect.Answer(var response) when step == PLAIN_STEP ->
             onPlainResult(response);
         case CoordinatorEffect.Answer(var response) -> calls.answer(resultOfOverwrite(response));
       }
@@ -112,7 +114,7 @@ final class OverwritingCoordination extends Coordination {
                   context.quorum(),
                   plan,
                   context.budget()));
-      forwardEffects(Purpose.REPAIR, overwrite.begin());
+      forwardEffects(OVERWRITE_STEP, overwrite.begin());
     }
   }
 

@@ -57,14 +57,19 @@ final class PageMetadataCheck {
         if (next == entries.size() || !matchesEntry(field, entries.get(next++), nowUnixSeconds)) {
           return false;
         }
-      } else if ((scope != Scope.RETAINED && !field.header().isRemembered(nowUnixSeconds))
-          || (scope.showsExpiredValues()
-              && field.header().kind() == PayloadKind.VALUE
-              && field.hiddenPayload().isEmpty())) {
+      } else if (!isValidDeadField(field, scope, nowUnixSeconds)) {
         return false;
       }
     }
     return next == entries.size();
+  }
+
+  /** Returns whether a deleted or expired field is reported as {@code scope} requires. */
+  private static boolean isValidDeadField(
+      ReplicaMetadata.FieldHeader field, Scope scope, long nowUnixSeconds) {
+    boolean mayBeListed = scope == Scope.RETAINED || field.header().isRemembered(nowUnixSeconds);
+    boolean needsPayload = scope.showsExpiredValues() && field.header().kind() == PayloadKind.VALUE;
+    return mayBeListed && (!needsPayload || field.hiddenPayload().isPresent());
   }
 
   private static boolean matchesEntry(

@@ -80,7 +80,7 @@ final class PageReconciliation {
 
   private final MapKey map;
   private final List<Integer> participants;
-  private final Predicate<Set<Integer>> areEnough;
+  private final Predicate<Set<Integer>> isQuorum;
   private final CoordinationContext context;
   private final PendingCalls calls;
   private final int callLimit;
@@ -127,17 +127,17 @@ final class PageReconciliation {
    * full or the map ends.
    *
    * @param participants the replicas to query
-   * @param areEnough whether a set of replicas is sufficient, both to answer a round and to hold
-   *     its fields afterwards
+   * @param isQuorum whether a set of replicas is sufficient, both to answer a round and to hold its
+   *     fields afterwards
    */
   PageReconciliation(
       MapSegment segment,
       Collection<Integer> participants,
-      Predicate<Set<Integer>> areEnough,
+      Predicate<Set<Integer>> isQuorum,
       PendingCalls calls) {
     this.map = segment.read().mapKey();
     this.participants = List.copyOf(participants);
-    this.areEnough = areEnough;
+    this.isQuorum = isQuorum;
     this.context = calls.context();
     this.calls = calls;
     this.callLimit = calls.callCount() + MAX_CALLS;
@@ -201,20 +201,20 @@ final class PageReconciliation {
                   ReplicaReply.Answered(StorageResponse.Succeeded(var unused, var metadata))
               && metadata.isEmpty();
     }
-    if (areEnoughRepairable(round.pages.senders())) {
+    if (isRepairableQuorum(round.pages.senders())) {
       mergeIfDecided();
-    } else if (!areEnoughRepairable(round.candidates) && sawReplyWithoutMetadata) {
+    } else if (!isRepairableQuorum(round.candidates) && sawReplyWithoutMetadata) {
       state = State.NO_METADATA;
-    } else if (!areEnoughRepairable(round.candidates)) {
+    } else if (!isRepairableQuorum(round.candidates)) {
       readWithoutRepairsOrFail(round.failures.refusal());
     }
   }
 
   /** Returns whether these replicas are enough without those whose repair has failed. */
-  private boolean areEnoughRepairable(Collection<Integer> replicas) {
+  private boolean isRepairableQuorum(Collection<Integer> replicas) {
     Set<Integer> holders = new HashSet<>(replicas);
     holders.removeAll(unrepaired);
-    return areEnough.test(holders);
+    return isQuorum.test(holders);
   }
 
   private void mergeIfDecided() {
@@ -287,7 +287,7 @@ final class PageReconciliation {
     if (round.awaitedRepairs > 0) {
       return;
     }
-    if (!calls.isAnswered() && !areEnoughRepairable(round.pages.senders())) {
+    if (!calls.isAnswered() && !isRepairableQuorum(round.pages.senders())) {
       repeatWithOthers();
       return;
     }
@@ -304,7 +304,7 @@ final class PageReconciliation {
 
   /** Reads the same fields again, to repair other replicas instead, if there are enough. */
   private void repeatWithOthers() {
-    if (areEnoughRepairable(participants)) {
+    if (isRepairableQuorum(participants)) {
       read(round.scan.cursor(), round.scope);
     } else {
       readWithoutRepairsOrFail(NOT_REPAIRED);

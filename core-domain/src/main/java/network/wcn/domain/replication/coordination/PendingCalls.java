@@ -126,8 +126,8 @@ final class PendingCalls {
     return nextTimerId++;
   }
 
-  void wakeAfter(int wake, Duration delay) {
-    emit(new CoordinatorEffect.WakeAfter(wake, delay));
+  void wakeAfter(int timerId, Duration delay) {
+    emit(new CoordinatorEffect.WakeAfter(timerId, delay));
   }
 
   /** Answers the client. Later answers are ignored. */

@@ -72,7 +72,8 @@ abstract sealed class Proposer extends Coordination
    */
   private static final int CHECKS_PER_TURN = 5;
 
-  private static final int WAKE_RETRY = -1;
+  /** Negative, because the timer of a ballot round has the round's number as its ID. */
+  private static final int BACKOFF_TIMER_ID = -1;
 
   private sealed interface State {}
 
@@ -90,7 +91,8 @@ abstract sealed class Proposer extends Coordination
 
   private record Accepting(BallotRound votes, Runnable whenChosen) implements State {}
 
-  private record Committing(int round, Runnable whenStored, Set<Integer> holders, Set<Integer> full)
+  private record Committing(
+      int round, Runnable whenStored, Set<Integer> holders, Set<Integer> diskFull)
       implements State {}
 
   /**
@@ -145,7 +147,7 @@ abstract sealed class Proposer extends Coordination
    */
   abstract void onPromised(BallotRound promises);
 
-  /** Returns whether this decides a client's write, whose outcome can be unknown. */
+  /** Returns whether this proposer decides a client's write, whose outcome can be unknown. */
   abstract boolean isForClient();
 
   /** Returns whether a proposal for which a majority has no room is withdrawn. */
@@ -307,15 +309,16 @@ abstract sealed class Proposer extends Coordination
   }
 
   /**
-   * Runs {@code settlements} of other logs that cover the same records, and then {@code then}.
+   * Runs {@code settlements}, which finish the pending writes of other Paxos logs that cover the
+   * same records. Runs {@code whenSettled} once all have succeeded.
    *
    * @see "docs/internals/atomic-keys.md#beside-compare-and-set"
    */
-  final void settle(List<Coordination> settlements, Runnable then) {
+  final void settle(List<Coordination> settlements, Runnable whenSettled) {
     examine((unused, ignored) -> {}, unused -> {});
     Set<Coordination> pendingSettlements = new HashSet<>(settlements);
     if (pendingSettlements.isEmpty()) {
-      then.run();
+      whenSettled.run();
     }
     for (Coordination settlement : settlements) {
       nested.begin(
@@ -325,7 +328,7 @@ abstract sealed class Proposer extends Coordination
             if (response instanceof StorageResponse.Refused(Refusal refusal)) {
               refuse(refusal);
             } else if (pendingSettlements.isEmpty()) {
-              then.run();
+              whenSettled.run();
             }
           });
     }
@@ -365,13 +368,13 @@ abstract sealed class Proposer extends Coordination
     if (reply.isDone() || reply.equals(new ReplicaReply.Answered(ReplicaMessages.COMMITTED))) {
       committing.holders.add(replica);
     } else if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
-      committing.full.add(replica);
+      committing.diskFull.add(replica);
     }
     if (context.quorum().isReachedBy(committing.holders)) {
       committing.whenStored.run();
     } else if (calls.outstanding(Purpose.QUERY, committing.round) == 0) {
       refuse(
-          committing.full.isEmpty()
+          committing.diskFull.isEmpty()
               ? Refusal.network("the record could not be written to a majority of its replicas")
               : Refusal.diskFull());
     }
@@ -388,8 +391,8 @@ abstract sealed class Proposer extends Coordination
    * new ballot.
    */
   private void retryAbove(RecordVersion higher) {
-    boolean wasOutOfDate = hasJustPaused && state instanceof Preparing;
-    retryAbove(higher, wasOutOfDate ? Duration.ZERO : nextPause());
+    boolean wasBallotStale = hasJustPaused && state instanceof Preparing;
+    retryAbove(higher, wasBallotStale ? Duration.ZERO : nextPause());
   }
 
   private void retryAbove(RecordVersion higher, Duration pause) {
@@ -399,7 +402,7 @@ abstract sealed class Proposer extends Coordination
       prepare();
     } else {
       state = new Waiting();
-      calls.wakeAfter(WAKE_RETRY, pause);
+      calls.wakeAfter(BACKOFF_TIMER_ID, pause);
     }
   }
 
@@ -414,17 +417,17 @@ abstract sealed class Proposer extends Coordination
   }
 
   @Override
-  final void wakeUp(int wake) {
-    if (calls.isAnswered() || nested.wakeUp(wake)) {
+  final void wakeUp(int timerId) {
+    if (calls.isAnswered() || nested.wakeUp(timerId)) {
       return;
     }
     switch (state) {
-      case Waiting unused when wake == WAKE_RETRY -> prepare();
-      case Preparing(BallotRound votes) when wake == votes.round() -> votes.askAll();
-      case Accepting accepting when wake == accepting.votes.round() -> accepting.votes.askAll();
-      case PreparingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
-      case AcceptingWithdrawal(BallotRound votes) when wake == votes.round() -> votes.askAll();
-      case Examining examining -> examining.onWake.accept(wake);
+      case Waiting unused when timerId == BACKOFF_TIMER_ID -> prepare();
+      case Preparing(BallotRound votes) when timerId == votes.round() -> votes.askAll();
+      case Accepting accepting when timerId == accepting.votes.round() -> accepting.votes.askAll();
+      case PreparingWithdrawal(BallotRound votes) when timerId == votes.round() -> votes.askAll();
+      case AcceptingWithdrawal(BallotRound votes) when timerId == votes.round() -> votes.askAll();
+      case Examining examining -> examining.onWake.accept(timerId);
       case Waiting unused -> {}
       case Delegating unused -> {}
       case Preparing unused -> {}

@@ -33,8 +33,8 @@ final class RecordReadCoordination extends Coordination {
   /** How long to wait for the value, or for more replicas, once a quorum agrees. */
   private static final Duration STRAGGLER_WAIT = Duration.ofMillis(50);
 
-  private static final int WAKE_STRAGGLERS = 0;
-  private static final int WAKE_HEDGE = 1;
+  private static final int STRAGGLER_TIMER_ID = 0;
+  private static final int HEDGE_TIMER_ID = 1;
 
   // Round numbers are negative here, so that they cannot collide with those of PendingCalls.
   private static final int HEADER_ROUND = -1;
@@ -62,7 +62,7 @@ final class RecordReadCoordination extends Coordination {
   void askFirst() {
     askUpTo(context.plan().first());
     if (askedCount < replicas.size()) {
-      calls.wakeAfter(WAKE_HEDGE, context.plan().hedgeDelay());
+      calls.wakeAfter(HEDGE_TIMER_ID, context.plan().hedgeDelay());
     }
   }
 
@@ -180,7 +180,7 @@ final class RecordReadCoordination extends Coordination {
   private void startStragglerTimer() {
     if (!hasStragglerTimer) {
       hasStragglerTimer = true;
-      calls.wakeAfter(WAKE_STRAGGLERS, STRAGGLER_WAIT);
+      calls.wakeAfter(STRAGGLER_TIMER_ID, STRAGGLER_WAIT);
     }
   }
 
@@ -217,9 +217,9 @@ final class RecordReadCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
+  void wakeUp(int timerId) {
     if (slowPath == null && !calls.isAnswered()) {
-      if (wake == WAKE_HEDGE) {
+      if (timerId == HEDGE_TIMER_ID) {
         askUpTo(replicas.size());
       } else if (context.quorum().isReachedBy(replies.keySet())) {
         fetchValue();

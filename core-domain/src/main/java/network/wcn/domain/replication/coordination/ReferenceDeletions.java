@@ -33,7 +33,7 @@ final class ReferenceDeletions {
    *   <li>If the old set finds no deletion, the read waits while the new set may still show one. A
    *       new majority that has nothing does not prove a deletion: its joining replicas may not
    *       have copied the value.
-   *   <li>If the old set finds the value absent, it still counts if a new majority holds it.
+   *   <li>If the old set finds the value absent, the value still counts if a new majority holds it.
    * </ul>
    */
   static Optional<Resolution> resolve(
@@ -43,8 +43,10 @@ final class ReferenceDeletions {
     }
     Optional<Resolution> present = Optional.of(new Resolution(Optional.of(value)));
     MajorityQuorum newSet = quorum.majorities().getLast();
-    if (count(quorum.primary(), replies, ReferenceDeletions::mayHideDeletion)
-        < quorum.primary().required()) {
+    boolean isAbsentInOldSet =
+        count(quorum.primary(), replies, ReferenceDeletions::mayHideDeletion)
+            >= quorum.primary().required();
+    if (!isAbsentInOldSet) {
       return isDeletionUndecided(newSet, replies) ? Optional.empty() : present;
     }
     if (count(newSet, replies, state -> hasPayload(state, value)) >= newSet.required()) {

@@ -29,11 +29,11 @@ final class ReferenceFieldVote {
 
   private static final int MAX_COUNTED_BYTES = 4 << 20;
 
-  /**
-   * The size of a count's first page, which samples the size of values. Later pages request this
-   * many extra fields, to make room for stale ones.
-   */
-  private static final int FEW_FIELDS = 16;
+  /** The size of a count's first page, which samples the size of values. */
+  private static final int SAMPLE_FIELDS = 16;
+
+  /** Later pages request this many extra fields, to make room for stale ones. */
+  private static final int EXTRA_FIELDS = 16;
 
   private static final int MAX_ROUNDS = 10;
 
@@ -84,7 +84,7 @@ final class ReferenceFieldVote {
     this.round =
         read instanceof Operation.HScan scan
             ? new Round(scan.cursor(), remainingFieldCount())
-            : new Round(Optional.empty(), FEW_FIELDS);
+            : new Round(Optional.empty(), SAMPLE_FIELDS);
   }
 
   void begin() {
@@ -120,7 +120,7 @@ final class ReferenceFieldVote {
       answer(result.isFull());
     } else if (round.hasProgressed() && (isLastReply || round.pages.needsNextPages())) {
       roundsWithoutProgress = 0;
-      beginNextRound(remainingFieldCount() + FEW_FIELDS);
+      beginNextRound(remainingFieldCount() + EXTRA_FIELDS);
     } else if (isLastReply && ++roundsWithoutProgress < MAX_ROUNDS_WITHOUT_PROGRESS) {
       beginNextRound(round.scan.count());
     } else if (isLastReply) {

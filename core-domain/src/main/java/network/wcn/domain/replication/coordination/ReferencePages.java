@@ -84,6 +84,7 @@ final class ReferencePages {
       if (record.isPresent()) {
         live.add(new MapEntry(next.getKey(), record.get()));
       } else if (pagesCovering(next.getKey()) - next.getValue().size() < majority) {
+        // No majority has the field, and no majority lacks it: it is undecided.
         break;
       }
       decidedUntil = Optional.of(undecided.pollFirstEntry().getKey());

@@ -24,7 +24,7 @@ final class RefusingCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
+  void wakeUp(int timerId) {
     throw new InvariantException("no timer was set");
   }
 }

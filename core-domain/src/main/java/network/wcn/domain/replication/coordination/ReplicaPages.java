@@ -35,10 +35,11 @@ final class ReplicaPages {
   private @Nullable Bytes bound;
 
   /** One replica's copy of one field. */
-  private record Copy(RecordHeader header, Optional<LiveRecord> live, Optional<Bytes> expired) {
+  private record Copy(
+      RecordHeader header, Optional<LiveRecord> live, Optional<Bytes> expiredValue) {
     /** Returns whether the replica has an expired value and did not send it. */
     boolean withholdsPayload() {
-      return header.kind() == PayloadKind.VALUE && live.isEmpty() && expired.isEmpty();
+      return header.kind() == PayloadKind.VALUE && live.isEmpty() && expiredValue.isEmpty();
     }
   }
 
@@ -50,11 +51,11 @@ final class ReplicaPages {
   /** Adds a page that has passed the {@link PageMetadataCheck}. */
   void add(int replica, ReplicaMetadata.OfPage metadata, MapPage page) {
     senders.add(replica);
-    int next = 0;
+    int nextLiveIndex = 0;
     for (ReplicaMetadata.FieldHeader field : metadata.fields()) {
       Optional<LiveRecord> live =
           field.header().isLive(nowUnixSeconds)
-              ? Optional.of(page.entries().get(next++).record())
+              ? Optional.of(page.entries().get(nextLiveIndex++).record())
               : Optional.empty();
       fields
           .computeIfAbsent(field.field(), unused -> new HashMap<>(8))
@@ -132,7 +133,7 @@ final class ReplicaPages {
     RecordHeader header =
         copy.withholdsPayload() ? Retention.withoutPayload(copy.header) : copy.header;
     return ReplicaState.exact(
-            header, copy.live, copy.expired, nowUnixSeconds, paused.gcHorizonSeconds(replica))
+            header, copy.live, copy.expiredValue, nowUnixSeconds, paused.gcHorizonSeconds(replica))
         .orElse(ReplicaState.NOTHING);
   }
 
@@ -147,9 +148,10 @@ final class ReplicaPages {
   }
 
   /**
-   * Returns whether a replica that holds {@code other} needs the expired value. It does if it has a
-   * later expiration, which may make the value live. It also does if it has an older value, which
-   * must be replaced rather than just removed, because a TTL change may be in flight.
+   * Returns whether a replica that holds {@code other} needs the expired value. That is so in two
+   * cases. The replica may have a later expiration, which can make the value live again. Or the
+   * replica has an older value, which must be replaced rather than just removed, because a TTL
+   * change may be in flight.
    */
   private boolean needsPayload(RecordHeader other, RecordHeader expired) {
     boolean isLaterWrite =

@@ -92,8 +92,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     // Without a live record, the replica may have a tombstone that it does not report.
     return new ReplicaState(
         answer
-            .filter(r -> !r.version().isNone())
-            .map(r -> StoredRecord.value(r.value(), r.expiration(), r.version())),
+            .filter(live -> !live.version().isNone())
+            .map(live -> StoredRecord.value(live.value(), live.expiration(), live.version())),
         false);
   }
 
@@ -107,8 +107,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * ReferenceDeletions} applies this rule to recent values too, where replicas hide tombstones.
    *
    * <p>Example: replicas A to E; {@code v} is a live value, {@code x} a later tombstone, {@code -}
-   * nothing, {@code r} nothing on a replica of the reference implementation, and {@code ?} has not
-   * answered.
+   * nothing, {@code live} nothing on a replica of the reference implementation, and {@code ?} has
+   * not answered.
    *
    * <pre>
    * A B C D E   age of v   result     why
@@ -281,7 +281,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
     }
     return record.isPresent()
         ? showsSameAs(merged)
-        : merged.filter(m -> m.isLive(nowUnixSeconds)).isEmpty();
+        : merged.filter(stored -> stored.isLive(nowUnixSeconds)).isEmpty();
   }
 
   /** Returns whether this and {@code merged} differ only in the payload of an expired record. */

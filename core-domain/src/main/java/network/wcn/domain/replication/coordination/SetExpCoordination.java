@@ -19,6 +19,12 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  * @see "docs/internals/consistency.md#expired-records"
  */
 final class SetExpCoordination extends Coordination {
+
+  /** The purpose of a call identifies its step. The read's repairs continue during the write. */
+  private static final Purpose READ_STEP = Purpose.CHECK;
+
+  private static final Purpose WRITE_STEP = Purpose.QUERY;
+
   private final Coordination read;
   private final Coordination write;
 
@@ -30,32 +36,27 @@ final class SetExpCoordination extends Coordination {
 
   @Override
   void askFirst() {
-    forwardEffects(Purpose.CHECK, read.begin());
+    forwardEffects(READ_STEP, read.begin());
   }
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    Coordination step = call.purpose() == Purpose.CHECK ? read : write;
+    Coordination step = call.purpose() == READ_STEP ? read : write;
     forwardEffects(call.purpose(), step.onReply(call.round(), reply));
   }
 
   @Override
-  void wakeUp(int wake) {
-    forwardEffects(Purpose.CHECK, read.onWake(wake)); // A write sets no timer.
+  void wakeUp(int timerId) {
+    forwardEffects(READ_STEP, read.onWake(timerId)); // A write sets no timer.
   }
 
-  /**
-   * Forwards the effects of a step. A call's number within the step is stored as its round.
-   *
-   * @param step {@code CHECK} for the read, whose repairs continue during the write; otherwise the
-   *     write
-   */
+  /** Forwards the effects of a step. A call's number within the step is stored as its round. */
   private void forwardEffects(Purpose step, List<CoordinatorEffect> effects) {
     for (CoordinatorEffect effect : effects) {
       switch (effect) {
         case CoordinatorEffect.Ask(int call, int replica, var request, var unused) ->
             calls.ask(replica, step, call, request);
-        case CoordinatorEffect.WakeAfter(int wake, var delay) -> calls.wakeAfter(wake, delay);
+        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> calls.wakeAfter(timerId, delay);
         case CoordinatorEffect.Answer(
                 StorageResponse.Succeeded(Answer.Expires(var expiration), var unused)) ->
             writeIfLive(expiration.isPresent());
@@ -68,7 +69,7 @@ final class SetExpCoordination extends Coordination {
     if (!isLive) {
       calls.answer(WriteCoordination.DONE);
     } else if (!calls.isAnswered()) {
-      forwardEffects(Purpose.QUERY, write.begin());
+      forwardEffects(WRITE_STEP, write.begin());
     }
   }
 }

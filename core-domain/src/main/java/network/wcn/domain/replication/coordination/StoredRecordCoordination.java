@@ -54,7 +54,7 @@ final class StoredRecordCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {
+  void wakeUp(int timerId) {
     throw new InvariantException("a merged read sets no timer");
   }
 }

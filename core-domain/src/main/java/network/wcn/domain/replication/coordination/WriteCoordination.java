@@ -84,5 +84,5 @@ final class WriteCoordination extends Coordination {
   }
 
   @Override
-  void wakeUp(int wake) {}
+  void wakeUp(int timerId) {}
 }

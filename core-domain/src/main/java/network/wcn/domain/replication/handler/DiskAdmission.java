@@ -84,9 +84,9 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
           : new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull()));
     }
     Map<RecordKey, StoredRecord> admitted = new LinkedHashMap<>();
-    for (Map.Entry<RecordKey, StoredRecord> each : result.incoming().entrySet()) {
-      switch (verdictOn(each.getKey(), each.getValue())) {
-        case STORE -> admitted.put(each.getKey(), each.getValue());
+    for (Map.Entry<RecordKey, StoredRecord> entry : result.incoming().entrySet()) {
+      switch (verdictOn(entry.getKey(), entry.getValue())) {
+        case STORE -> admitted.put(entry.getKey(), entry.getValue());
         case SKIP -> {}
         case REFUSE -> {
           return new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull()));
@@ -139,11 +139,11 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     boolean deletesOnlyAbsent =
         !writes.isEmpty()
             && writes.entrySet().stream()
-                .allMatch(each ->
-                    isDelete(each.getKey(), each.getValue())
-                        && !holdsValue(each.getKey(), stored.apply(each.getKey())));
+                .allMatch(entry ->
+                    isDelete(entry.getKey(), entry.getValue())
+                        && !holdsValue(entry.getKey(), stored.apply(entry.getKey())));
     return writes.entrySet().stream()
-        .map(each -> levelInUpdate(each.getKey(), each.getValue()))
+        .map(entry -> levelInUpdate(entry.getKey(), entry.getValue()))
         .min(Comparator.naturalOrder())
         .map(strictest -> deletesOnlyAbsent ? Level.DELETES_AND_TTLS : strictest)
         .orElse(Level.DELETES_OF_STORED_VALUES);

@@ -28,7 +28,8 @@ import network.wcn.domain.record.StoredRecord;
  * @param after the last field that has been swept
  */
 public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after) {
-  private static final MapKey LIST = new MapKey(Namespace.OF_NODES, Bytes.utf8("maps to sweep"));
+  private static final MapKey PENDING_SWEEPS =
+      new MapKey(Namespace.OF_NODES, Bytes.utf8("maps to sweep"));
   private static final int PAGE_FIELDS = 512;
   private static final int PAGE_BYTES = 4 << 20;
 
@@ -47,7 +48,7 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
   public static List<MapSweep> listedIn(RecordReader records) {
     List<MapSweep> listed = new ArrayList<>();
     records.visitMap(
-        LIST,
+        PENDING_SWEEPS,
         Optional.empty(),
         (name, header, size, value) -> {
           if (header.kind() == PayloadKind.VALUE && name.size() >= Namespace.SIZE_BYTES) {
@@ -62,7 +63,7 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
 
   /** Returns where this sweep is listed. */
   public RecordKey entryKey() {
-    return LIST.field(map.namespace().toBytes().concat(map.key()));
+    return PENDING_SWEEPS.field(map.namespace().toBytes().concat(map.key()));
   }
 
   /** Returns the record that lists this sweep. */
@@ -106,7 +107,9 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
     /** Counts a field, and returns whether the page has room for more. */
     boolean addField(Bytes field, int valueBytes) {
       bytes += field.size() + valueBytes;
-      lastField = ++fields == PAGE_FIELDS || bytes >= PAGE_BYTES ? Optional.of(field) : lastField;
+      if (++fields == PAGE_FIELDS || bytes >= PAGE_BYTES) {
+        lastField = Optional.of(field);
+      }
       return lastField.isEmpty();
     }
   }

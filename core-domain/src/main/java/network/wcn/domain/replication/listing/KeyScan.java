@@ -126,20 +126,20 @@ public final class KeyScan {
   }
 
   private StorageResponse scan(Records records) {
-    int next = list.from().index();
+    int nextShard = list.from().index();
     for (int width = 1;
-        next < ShardId.COUNT && cost < MAX_COST && byName.size() < KeyPages.countOf(list);
+        nextShard < ShardId.COUNT && cost < MAX_COST && byName.size() < KeyPages.countOf(list);
         width *= 2) {
-      int end = Math.min(next + width, ShardId.COUNT);
-      ShardSet.Range shards = new ShardSet.Range(new ShardId(next), new ShardId(end - 1));
+      int end = Math.min(nextShard + width, ShardId.COUNT);
+      ShardSet.Range shards = new ShardSet.Range(new ShardId(nextShard), new ShardId(end - 1));
       do {
         Optional<RecordKey> from = seekTarget;
         seekTarget = Optional.empty();
         records.walk(shards, from, this::visit);
       } while (seekTarget.isPresent());
-      next = end;
+      nextShard = end;
     }
-    return KeyPages.firstPage(list, byName.values(), next);
+    return KeyPages.firstPage(list, byName.values(), nextShard);
   }
 
   private boolean visit(RecordKey key, StoredRecord record) {
@@ -159,9 +159,10 @@ public final class KeyScan {
   private void collectKey(RecordKey key, RecordHeader header) {
     ListedKey name = new ListedKey(key.key(), key instanceof RecordKey.Field, ListedKey.UNSURE);
     if (header.isLive(nowUnixSeconds)) {
-      ListedKey sure = new ListedKey(name.key(), name.isMap(), evidenceOf(key, header));
-      byName.merge(name, sure, (first, unused) -> first.isSure() ? first : sure);
+      ListedKey live = new ListedKey(name.key(), name.isMap(), evidenceOf(key, header));
+      byName.merge(name, live, (first, unused) -> first.isSure() ? first : live);
     } else if (seekTarget.isPresent() || header.mayExtendValue(nowUnixSeconds)) {
+      // The key may still be live: in a field that the seek skips, or on another replica.
       byName.putIfAbsent(name, name);
     }
   }

@@ -47,12 +47,17 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
   /** After this many deleted or expired fields, the replica assumes that the map may exist. */
   private static final int MAX_FIELDS_SCANNED = 64;
 
+  /** The byte after the namespace in a state key, which gives the type of the record. */
+  private static final byte SINGLE_KIND = 0;
+
+  private static final byte FIELD_KIND = 1;
+
   /** Returns the key of the acceptor's state for {@code record}. */
   public static RecordKey stateKey(RecordKey record) {
     Bytes suffix =
         record instanceof RecordKey.Field field
-            ? Bytes.of((byte) 1).concat(field.field())
-            : Bytes.of((byte) 0);
+            ? Bytes.of(FIELD_KIND).concat(field.field())
+            : Bytes.of(SINGLE_KIND);
     return new RecordKey.Field(
         Namespace.OF_BALLOTS, record.key(), record.namespace().toBytes().concat(suffix));
   }
@@ -68,7 +73,7 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
     Bytes name = state.field();
     Namespace namespace = Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES));
     return Optional.of(
-        name.at(Namespace.SIZE_BYTES) == 0
+        name.at(Namespace.SIZE_BYTES) == SINGLE_KIND
             ? new RecordKey.Single(namespace, key.key())
             : new RecordKey.Field(
                 namespace, key.key(), name.slice(Namespace.SIZE_BYTES + 1, name.size())));
@@ -87,29 +92,30 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
     Optional<StoredRecord> state = stored.apply(stateKey(record));
     RecordVersion promised =
         state.map(stateRecord -> stateRecord.header().version()).orElse(RecordVersion.NONE);
-    RecordVersion number = request.ballot();
+    RecordVersion ballot = request.ballot();
     boolean isOutbid =
         request instanceof ReplicaRequest.Accept
-            ? promised.isAfter(number)
-            : !number.isAfter(promised);
+            ? promised.isAfter(ballot)
+            : !ballot.isAfter(promised);
     if (isOutbid) {
       return new Result(Map.of(), plainVote(promised, isComplete));
     }
     if (request instanceof ReplicaRequest.Accept accept) {
       // Accept: store the log. This also raises the promise to the ballot.
       return new Result(
-          Map.of(stateKey(record), StoredRecord.value(accept.log(), expirationOf(number), number)),
+          Map.of(stateKey(record), StoredRecord.value(accept.log(), expirationOf(ballot), ballot)),
           plainVote(RecordVersion.NONE, isComplete));
     }
     // Prepare: raise the promise, and return the last accepted log and the record.
-    ExactExpiry now = new ExactExpiry(database.records(), clockUnixMillis / 1_000, clockUnixMillis);
-    Observed observed = observe(record, MapHeaderReader.read(record, stored), now);
+    ExactExpiry expiry =
+        new ExactExpiry(database.records(), clockUnixMillis / 1_000, clockUnixMillis);
+    Observed observed = observe(record, MapHeaderReader.read(record, stored), expiry);
     return new Result(
-        Map.of(stateKey(record), StoredRecord.bareExpiration(expirationOf(number), number)),
+        Map.of(stateKey(record), StoredRecord.bareExpiration(expirationOf(ballot), ballot)),
         ReplicaMessages.vote(
             new Vote(RecordVersion.NONE, isComplete, state, observed.digest()),
             observed.lacksMap(),
-            statusOfKeyLog(record, stored, now.nowUnixSeconds())));
+            statusOfKeyLog(record, stored, expiry.nowUnixSeconds())));
   }
 
   /** Returns the status of the {@link KeyLog} whose updates may also write {@code record}. */
@@ -162,19 +168,22 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
   /**
    * Returns this replica's view of the record. It checks for a map only if the record is not live.
    */
-  public static Observed observe(RecordKey key, Optional<StoredRecord> stored, ExactExpiry now) {
-    Optional<StoredRecord> digest = stored.map(now::applyTo).map(DecisionLog::digestOf);
+  public static Observed observe(RecordKey key, Optional<StoredRecord> stored, ExactExpiry expiry) {
+    Optional<StoredRecord> digest = stored.map(expiry::applyTo).map(DecisionLog::digestOf);
     boolean lacksMap =
         key instanceof RecordKey.Single
-            && digest.stream().noneMatch(record -> record.isLive(now.nowUnixSeconds()))
-            && lacksMap(new MapKey(key.namespace(), key.key()), now);
+            && digest.stream().noneMatch(record -> record.isLive(expiry.nowUnixSeconds()))
+            && lacksMap(new MapKey(key.namespace(), key.key()), expiry);
     return new Observed(digest, lacksMap, /* keepsTwoVersions= */ true);
   }
 
-  private static boolean lacksMap(MapKey map, ExactExpiry now) {
+  /** Returns whether a bounded scan proves that every field of the map is deleted or expired. */
+  private static boolean lacksMap(MapKey map, ExactExpiry expiry) {
     List<Boolean> areDead = new ArrayList<>();
     new ExactExpiry(
-            MapHeaderReader.of(now.records(), map), now.nowUnixSeconds(), now.clockUnixMillis())
+            MapHeaderReader.of(expiry.records(), map),
+            expiry.nowUnixSeconds(),
+            expiry.clockUnixMillis())
         .visitMap(
             map,
             Optional.empty(),
@@ -185,7 +194,7 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
                       && header.version().equals(header.payloadVersion());
               areDead.add(
                   areDead.size() < MAX_FIELDS_SCANNED
-                      && (isDeleted || header.expiration().isPast(now.nowUnixSeconds())));
+                      && (isDeleted || header.expiration().isPast(expiry.nowUnixSeconds())));
               return areDead.getLast();
             });
     return !areDead.contains(false);

@@ -198,6 +198,8 @@ public record DecisionLog(
         current.map(record -> record.header().version()).orElse(RecordVersion.NONE);
     RecordVersion next = nextVersion(currentVersion.micros(), requested);
     Optional<StoredRecord> live = current.filter(record -> record.isLive(nowUnixSeconds));
+    // UNUSED is stricter than ABSENT: the record must not have been live at the time of the
+    // request, and the key of a plain value must not hold a map.
     boolean isUnused =
         request.condition().equals(Condition.UNUSED)
             && (observed.lacksMap() || request.recordKey() instanceof RecordKey.Field)
@@ -217,7 +219,7 @@ public record DecisionLog(
       return new DecisionLog(Optional.of(finalWrite), decisions, horizon, remainingTurn)
           .withDecision(new Decision(request.id(), requested, next));
     }
-    DecisionLog claimed = claimedBy(request.turn());
+    DecisionLog claimed = withTurnClaimed(request.turn());
     RecordVersion expected = request.condition().version();
     if (!expected.isNone() && currentVersion.isAfter(expected)) {
       // Any retry would also conflict, so this outcome does not have to be logged.
@@ -288,7 +290,7 @@ public record DecisionLog(
         written.payload());
   }
 
-  private DecisionLog claimedBy(Turn wanted) {
+  private DecisionLog withTurnClaimed(Turn wanted) {
     return new DecisionLog(write, decisions, horizon, wanted.claim(turn));
   }
 

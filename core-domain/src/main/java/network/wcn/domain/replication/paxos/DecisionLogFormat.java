@@ -19,8 +19,8 @@ import network.wcn.domain.record.StoredRecord;
  *
  * <p>Coordinators of 0.5.0 must be able to continue a log. Data that they do not know is therefore
  * stored in <em>annexes</em>, which look like old decisions to them. An annex is recognized by a
- * hash of the ballot in its ID. So it becomes invalid once such a coordinator has proposed the log
- * again with another ballot, and has committed its write without the annex.
+ * hash of the ballot in its ID. A coordinator of 0.5.0 commits the log's write without the annex,
+ * but it also uses a new ballot, which invalidates the annex.
  *
  * @see "docs/internals/protocol.md#compare-and-set-and-listing"
  */
@@ -35,12 +35,12 @@ public final class DecisionLogFormat {
   private static final int TURN_ANNEX = 2;
 
   /** The bits of an annex's ID that hold its data: an expiration's detail, or a turn's duration. */
-  private static final long NUMBER_MASK = 0xffff;
+  private static final long ANNEX_DATA_MASK = 0xffff;
 
   private DecisionLogFormat() {}
 
   private static long annexId(int kind, RecordVersion ballot) {
-    return Hashing.xxh3_64().hashLongLongToLong(kind, ballot.micros()) & ~NUMBER_MASK;
+    return Hashing.xxh3_64().hashLongLongToLong(kind, ballot.micros()) & ~ANNEX_DATA_MASK;
   }
 
   private static List<DecisionLog.Decision> entriesOf(DecisionLog log, RecordVersion ballot) {
@@ -67,7 +67,7 @@ public final class DecisionLogFormat {
   /** Removes and returns the first entry if it is the annex with {@code id}. */
   private static Optional<DecisionLog.Decision> takeAnnex(
       List<DecisionLog.Decision> entries, long id) {
-    return !entries.isEmpty() && (entries.getFirst().id() & ~NUMBER_MASK) == id
+    return !entries.isEmpty() && (entries.getFirst().id() & ~ANNEX_DATA_MASK) == id
         ? Optional.of(entries.removeFirst())
         : Optional.empty();
   }
@@ -120,10 +120,10 @@ public final class DecisionLogFormat {
     RecordVersion valueVersion = writeAnnex.map(DecisionLog.Decision::written).orElse(version);
     Expiration expiration =
         new Expiration(in.getLong())
-            .withDetail(writeAnnex.map(annex -> (int) (annex.id() & NUMBER_MASK)).orElse(0));
+            .withDetail(writeAnnex.map(annex -> (int) (annex.id() & ANNEX_DATA_MASK)).orElse(0));
     Optional<Turn> turn =
         takeAnnex(decisions, annexId(TURN_ANNEX, ballot))
-            .map(annex -> new Turn(annex.written(), (int) (annex.id() & NUMBER_MASK)));
+            .map(annex -> new Turn(annex.written(), (int) (annex.id() & ANNEX_DATA_MASK)));
     Optional<StoredRecord> write =
         kind == PayloadKind.NONE
             ? Optional.empty()

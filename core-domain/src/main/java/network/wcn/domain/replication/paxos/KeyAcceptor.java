@@ -36,8 +36,8 @@ public record KeyAcceptor(
     ReplicaRequest.KeyPaxos request, StorageReads database, long clockUnixMillis)
     implements GuardedWrite {
   /**
-   * Limits a scan, which delays all writes of the database. The coordinator does longer scans
-   * itself.
+   * How many deleted or expired fields a scan may skip. A scan delays all writes of the database.
+   * The coordinator does longer scans itself.
    */
   private static final int MAX_DEAD_FIELDS = 2_048;
 
@@ -47,6 +47,7 @@ public record KeyAcceptor(
         switch (request) {
           case ReplicaRequest.PrepareKey unused -> 0;
           case ReplicaRequest.AcceptKey accept -> accept.log().size();
+          // A commit stores each write twice: in the log, and in its record.
           case ReplicaRequest.CommitKey commit -> 2L * commit.log().size();
         };
     return request.key().key().size() + logBytes;

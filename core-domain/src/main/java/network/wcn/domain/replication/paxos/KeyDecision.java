@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
@@ -127,6 +128,7 @@ public record KeyDecision(
             case null -> 0;
           };
     }
+    // The first named record is the key's single record, and the others are fields.
     boolean hasMap =
         view.header().isPresent()
             || !snapshot.leading().isEmpty()
@@ -152,24 +154,24 @@ public record KeyDecision(
     for (int i = 0; i < keys.size(); i++) {
       RecordKey key = keys.get(i);
       Optional<StoredRecord> current = view.named().get(i);
-      RecordVersion floor =
+      RecordVersion rangeFloor =
           key instanceof RecordKey.Field ? header.rangeVersion() : RecordVersion.NONE;
       request
           .change()
           .named()
           .get(i)
-          .ifPresent(edit -> writes.put(key, writeOf(edit, current, floor)));
+          .ifPresent(edit -> writes.put(key, writeOf(edit, current, rangeFloor)));
     }
     return writes;
   }
 
   /**
-   * Returns the record to store for an edit. Its version is above {@code floor}, the version of the
-   * map's latest range write, so that the range write does not apply to it.
+   * Returns the record to store for an edit. Its version is above {@code rangeFloor}, the version
+   * of the map's latest range write, so that the range write does not apply to it.
    */
   private StoredRecord writeOf(
-      KeyChange.Edit edit, Optional<StoredRecord> current, RecordVersion floor) {
-    RecordVersion next = versionAfter(current, floor);
+      KeyChange.Edit edit, Optional<StoredRecord> current, RecordVersion rangeFloor) {
+    RecordVersion next = versionAfter(current, rangeFloor);
     RecordVersion requested = request.id().time();
     return switch (edit) {
       case KeyChange.Expire(Expiration expiration) -> StoredRecord.bareExpiration(expiration, next);
@@ -178,9 +180,9 @@ public record KeyDecision(
               new RecordVersion(
                   Math.max(next.micros(), requested.micros() - CANCELLING_LAG_MICROS)));
       case KeyChange.Delete unused ->
-          belowDelayedWrites(StoredRecord.tombstone(next), current, floor);
+          belowDelayedWrites(StoredRecord.tombstone(next), current, rangeFloor);
       case KeyChange.Put(Bytes value, Expiration expiration) ->
-          belowDelayedWrites(StoredRecord.value(value, expiration, next), current, floor);
+          belowDelayedWrites(StoredRecord.value(value, expiration, next), current, rangeFloor);
     };
   }
 
@@ -189,19 +191,20 @@ public record KeyDecision(
    * plain write that a TTL change has overtaken.
    */
   private StoredRecord belowDelayedWrites(
-      StoredRecord write, Optional<StoredRecord> current, RecordVersion floor) {
+      StoredRecord write, Optional<StoredRecord> current, RecordVersion rangeFloor) {
     return current
         .map(StoredRecord::header)
         .filter(old ->
-            old.payloadVersion().isAfter(floor)
+            old.payloadVersion().isAfter(rangeFloor)
                 && DecisionLog.hasRecentTtlChange(old, nowUnixMillis / 1_000))
         .map(old -> DecisionLog.directlyAfterValueOf(old, write, request.id().time()))
         .orElse(write);
   }
 
-  private RecordVersion versionAfter(Optional<StoredRecord> current, RecordVersion floor) {
-    long base = current.map(record -> record.header().version().micros()).orElse(0L);
-    return DecisionLog.nextVersion(Math.max(base, floor.micros()), request.id().time());
+  private RecordVersion versionAfter(Optional<StoredRecord> current, RecordVersion rangeFloor) {
+    long currentMicros = current.map(record -> record.header().version().micros()).orElse(0L);
+    return DecisionLog.nextVersion(
+        Math.max(currentMicros, rangeFloor.micros()), request.id().time());
   }
 
   private MapHeader editedHeader(KeyChange.HeaderEdit edit) {
@@ -226,12 +229,13 @@ public record KeyDecision(
     RecordVersion version = rangeVersion(old);
     Expiration target = Expiration.ofDefault(to.unixSeconds());
     long now = nowUnixMillis / 1_000;
+    Predicate<MapHeader.TtlChange> mayAwaitSweep =
+        earlier ->
+            !earlier.target().isPast(now)
+                && earlier.version().unixSeconds() + MAX_SWEEP_SECONDS > now;
     return old.ttlChange()
         .filter(earlier ->
-            from.isExplicit()
-                || (!old.expiration().isExplicit()
-                    && !earlier.target().isPast(now)
-                    && earlier.version().unixSeconds() + MAX_SWEEP_SECONDS > now))
+            from.isExplicit() || (!old.expiration().isExplicit() && mayAwaitSweep.test(earlier)))
         .map(earlier ->
             new MapHeader.TtlChange(version, target, earlier.since(), earlier.original()))
         .orElseGet(() -> new MapHeader.TtlChange(version, target, version, from));

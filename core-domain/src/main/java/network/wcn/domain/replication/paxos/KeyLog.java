@@ -123,9 +123,9 @@ public record KeyLog(
    * from a time when the clocks were far ahead, which would make all later ones look too old.
    */
   private KeyLog withoutObsoleteEntries(long now) {
-    boolean isOld = writtenAt.unixSeconds() + DecisionLog.LIFETIME_SECONDS <= now;
+    boolean areWritesOld = writtenAt.unixSeconds() + DecisionLog.LIFETIME_SECONDS <= now;
     return new KeyLog(
-        isOld ? Map.of() : writes,
+        areWritesOld ? Map.of() : writes,
         writtenAt,
         latest,
         outcomes.stream().filter(each -> !FutureVersions.isFarAhead(each.id.time(), now)).toList(),

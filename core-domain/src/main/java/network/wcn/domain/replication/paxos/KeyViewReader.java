@@ -23,7 +23,10 @@ import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.admission.RequestLimits;
 
-/** Reads one replica's {@link KeyView}. Used once. */
+/**
+ * Reads one replica's {@link KeyView}. An instance is used once. {@link KeySelection} defines named
+ * records, leading fields and probes.
+ */
 final class KeyViewReader implements FieldVisitor {
   /** How many deleted or expired fields a probe skips before it gives up. */
   private static final int MAX_PROBED_FIELDS = 64;
@@ -40,6 +43,8 @@ final class KeyViewReader implements FieldVisitor {
   private KeyView.End end = KeyView.End.ENOUGH;
 
   /**
+   * Prepares a read.
+   *
    * @param detail {@code FULL} for values, {@code DIGEST} for their digests, and {@code HEADERS}
    *     for the digests of named records only
    * @param unixSeconds the second at which the expiry of named records is evaluated
@@ -74,6 +79,7 @@ final class KeyViewReader implements FieldVisitor {
       }
     }
     if (selection.leadingCount() > 0 || (selection.probes() && !hasLiveField)) {
+      // The visitor overwrites this if it stops before the end of the map.
       end = KeyView.End.END_OF_MAP;
       records.visitMap(selection.key(), Optional.empty(), this);
     }
@@ -107,7 +113,9 @@ final class KeyViewReader implements FieldVisitor {
         skippedHash +=
             Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()) ^ header.version().micros();
       }
-      end = --deadFieldsLeft < 0 ? KeyView.End.GAVE_UP : end;
+      if (--deadFieldsLeft < 0) {
+        end = KeyView.End.GAVE_UP;
+      }
       return deadFieldsLeft >= 0;
     }
     boolean hasValue = selection.hasValues() && !selection.probes() && detail != Detail.HEADERS;

@@ -48,6 +48,7 @@ public record LocalDecision(
 
   @Override
   public long sizeBytes() {
+    // The write is stored twice: in the log, and in its record.
     return 2 * RequestLimits.sizeBytes(request);
   }
 

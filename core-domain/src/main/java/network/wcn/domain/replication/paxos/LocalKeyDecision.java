@@ -35,6 +35,7 @@ public record LocalKeyDecision(
 
   @Override
   public long sizeBytes() {
+    // Each write may be stored twice: in the log, and in its record.
     return 2 * RequestLimits.sizeBytes(request);
   }
 

@@ -68,12 +68,13 @@ public record Overwrite(Operation.Write write) {
     Optional<StoredRecord> current =
         Stream.concat(stored.stream(), log.writeMissingIn(stored).stream())
             .reduce(StoredRecord::merge);
-    RecordVersion base =
+    RecordVersion storedVersion =
         current.map(record -> record.header().version()).orElse(RecordVersion.NONE);
-    if (!write.version().isAfter(log.horizon()) || !isLaterThanStored(base, log, nowUnixSeconds)) {
+    if (!write.version().isAfter(log.horizon())
+        || !isLaterThanStored(storedVersion, log, nowUnixSeconds)) {
       return new Proposal(log, Answer.Decided.CONFLICT);
     }
-    RecordVersion next = new RecordVersion(base.micros() + 1);
+    RecordVersion next = new RecordVersion(storedVersion.micros() + 1);
     Optional<StoredRecord> written =
         switch (write) {
           case Operation.Set set ->

@@ -66,8 +66,9 @@ public record StorageReads(
   }
 
   /**
-   * Answers a read as {@link #answer} does, with the range writes of a {@link MapHeader} and the
-   * {@link ExactExpiry} at the database's time.
+   * Answers a read as {@link #answer} does, but first applies the range writes of the {@link
+   * MapHeader}, and expires records to the millisecond by the database's clock ({@link
+   * ExactExpiry}).
    */
   public StorageResponse answerAt(
       Operation.Read read, Optional<RequestTrailer.Read> requested, long clockUnixMillis) {
@@ -99,12 +100,14 @@ public record StorageReads(
    */
   public StorageResponse answer(
       Operation.Read read, Optional<RequestTrailer.Read> requested, long clockUnixSeconds) {
-    if (lacks(read)) {
+    if (isShardMissing(read)) {
       return StorageResponse.of(Refusal.refilling());
     }
     long now = requested.map(RequestTrailer.Read::nowUnixSeconds).orElse(clockUnixSeconds);
     Optional<RequestTrailer.Read> metadataToSend =
-        !mayLackTombstones(read, now) || hasTwoVersions(read, now) ? requested : Optional.empty();
+        !mayLackTombstones(read, now) || hasLaterTtlChange(read, now)
+            ? requested
+            : Optional.empty();
     boolean wantsRetained =
         metadataToSend.isPresent() && metadataToSend.get().scope() == Scope.RETAINED;
     if (!wantsRetained) {
@@ -148,7 +151,7 @@ public record StorageReads(
    * Returns whether a live record's expiration is newer than its value. A plain answer has only one
    * version, which would make that value look newer than it is.
    */
-  private boolean hasTwoVersions(Operation.Read read, long nowUnixSeconds) {
+  private boolean hasLaterTtlChange(Operation.Read read, long nowUnixSeconds) {
     return read instanceof Operation.RecordRead recordRead
         && records
             .readHeader(recordRead.recordKey())
@@ -161,10 +164,10 @@ public record StorageReads(
    * acknowledged.
    */
   public boolean isComplete(RecordKey key) {
-    return !lacks(new Operation.Get(key));
+    return !isShardMissing(new Operation.Get(key));
   }
 
-  private boolean lacks(Operation.Read read) {
+  private boolean isShardMissing(Operation.Read read) {
     MissingShards missingShards = missing.get();
     return !missingShards.shards().isEmpty()
         && missingShards.shards().contains(ShardId.of(read.key()))
@@ -179,12 +182,13 @@ public record StorageReads(
           new ReplicaMetadata.OfRecord(
               stored.map(StoredRecord::header),
               stored
-                  .filter(r -> r.isLive(nowUnixSeconds))
-                  .map(r -> ReplicaMetadata.hash(r.payload())));
+                  .filter(record -> record.isLive(nowUnixSeconds))
+                  .map(record -> ReplicaMetadata.hash(record.payload())));
       return new StorageResponse.Succeeded(
           new Answer.Found(Optional.empty()), Optional.of(headerAndHash));
     }
-    Answer answer = new Answer.Found(stored.flatMap(r -> LiveRecord.of(r, nowUnixSeconds)));
+    Answer answer =
+        new Answer.Found(stored.flatMap(record -> LiveRecord.of(record, nowUnixSeconds)));
     if (detail.isEmpty()) {
       return new StorageResponse.Succeeded(answer, Optional.empty());
     }
@@ -193,7 +197,8 @@ public record StorageReads(
             stored.map(StoredRecord::header),
             stored
                 .filter(unused -> scope.showsExpiredValues())
-                .filter(r -> r.header().kind() == PayloadKind.VALUE && !r.isLive(nowUnixSeconds))
+                .filter(record ->
+                    record.header().kind() == PayloadKind.VALUE && !record.isLive(nowUnixSeconds))
                 .map(StoredRecord::payload));
     return new StorageResponse.Succeeded(answer, Optional.of(metadata));
   }

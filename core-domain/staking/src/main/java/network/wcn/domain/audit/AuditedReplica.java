@@ -10,8 +10,9 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractMigration;
 
 /**
- * The operator that must hold the record of a {@link HiddenAudit}: first the one that acknowledged
- * it, and after a migration the joiner that had to copy the shard from that one.
+ * The operator that must hold the record of a {@link HiddenAudit}: at first the operator that
+ * acknowledged the write. If that operator loses the shard in a migration, the joiner that copies
+ * from it takes its place.
  *
  * @param holders the shard's replicas in the latest view
  * @param migrationId the latest migration in that view
@@ -86,7 +87,7 @@ public record AuditedReplica(
             allSources));
   }
 
-  /** The first joiner copies from the first leaver, and so on. */
+  /** Returns the joiner that copies from this operator. Joiners and leavers are paired in order. */
   private Optional<Integer> pairedJoiner(ReplicaSet next) {
     if (!predatesMigration) {
       return Optional.empty();

@@ -20,8 +20,8 @@ import network.wcn.domain.replication.StorageResponse;
  * An audit that its operator cannot attribute to the oracle. The record is in a private namespace,
  * and another operator's node, the <i>forwarder</i>, sends the write and the read.
  *
- * <p>As with an {@link Audit}, a failure names the other operators that could have caused it.
- * Unlike there, only the written value passes, and the audit follows its shard in a migration.
+ * <p>As with an {@link Audit}, a failure names the other operators that could have caused it. But
+ * here only the written value passes, and the audit follows its shard in a migration.
  *
  * @param digest the write, with the SHA-256 of its value in place of the value, to save memory
  * @param dueAt when to read the record back, in Unix seconds
@@ -105,13 +105,14 @@ public record HiddenAudit(
     if (found.filter(record -> Sha256.of(record.value()).equals(digest.value())).isPresent()) {
       return AuditTally.PASSED;
     }
-    Audit open =
+    Audit plainAudit =
         new Audit(digest, dueAt, replica.migrationId(), OptionalInt.empty(), replica.others());
     // Writes are not signed. If the reply shows another value or a later delete, the operator may
     // have made that up, or any other operator may have sent it.
     Set<Integer> suspects =
         new HashSet<>(
-            open.check(response, forwarders, nowUnixSeconds)
+            plainAudit
+                .check(response, forwarders, nowUnixSeconds)
                 .filter(unused -> found.isEmpty())
                 .map(Audit.Failure::suspects)
                 .orElseGet(() -> otherOperators(view)));
@@ -119,12 +120,13 @@ public record HiddenAudit(
     suspects.addAll(replica.sources());
     var failure =
         new Audit.Failure(found.isPresent() ? Audit.Fault.WRONG : Audit.Fault.MISSING, suspects);
-    return AuditTally.of(open, failure, open.ageSeconds(nowUnixSeconds), recordedAt);
+    return AuditTally.of(plainAudit, failure, plainAudit.ageSeconds(nowUnixSeconds), recordedAt);
   }
 
   /**
-   * Returns whether {@code result} is a failure with suspects besides the forwarders. One of them
-   * may be in all such failures, so that none is penalized. They are {@link AuditStrikes strikes}.
+   * Returns whether {@code result} is a failure with suspects besides the forwarders. If the same
+   * operator is a suspect in all such failures, none of them is penalized. They therefore count as
+   * {@link AuditStrikes strikes}.
    */
   public boolean isDisputed(AuditTally result) {
     return !forwarders.containsAll(result.failuresBySuspect().keySet());

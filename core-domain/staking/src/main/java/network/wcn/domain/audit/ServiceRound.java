@@ -18,7 +18,7 @@ public record ServiceRound(Map<Integer, Service> bySlot) {
   public enum Storage {
     SERVED,
     FAILED,
-    /** It holds no shard, or too few operators could forward a call to it. */
+    /** The operator holds no shard, or too few operators could forward a call to it. */
     NOT_ASKED
   }
 

@@ -25,6 +25,10 @@ public record EpochSamples(
     Map<Key, AuditTally> audits,
     Map<Key, HourUsage> usage,
     Optional<Signature> signature) {
+
+  /** The multiplier of Fibonacci hashing: 2^64 divided by the golden ratio. */
+  private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
+
   /**
    * An oracle's attestation that these were all of its samples at {@code time}.
    *
@@ -50,7 +54,7 @@ public record EpochSamples(
      */
     @Override
     public int hashCode() {
-      return Long.hashCode((id * Epoch.HOURS + hour) * 0x9E3779B97F4A7C15L);
+      return Long.hashCode((id * Epoch.HOURS + hour) * GOLDEN_RATIO);
     }
 
     @Override
@@ -81,10 +85,10 @@ public record EpochSamples(
 
   /** Returns the samples with the audits of one more round, given by operator. */
   public EpochSamples withAudits(int unit, Map<Long, AuditTally> round) {
-    Map<Key, AuditTally> more = new HashMap<>(audits);
+    Map<Key, AuditTally> updated = new HashMap<>(audits);
     round.forEach((id, tally) ->
-        more.merge(new Key(unit / Epoch.UNITS_PER_HOUR, id), tally, AuditTally::plus));
-    return new EpochSamples(epoch, hours, more, usage, Optional.empty());
+        updated.merge(new Key(unit / Epoch.UNITS_PER_HOUR, id), tally, AuditTally::plus));
+    return new EpochSamples(epoch, hours, updated, usage, Optional.empty());
   }
 
   public HourUsage usage(int hour, long id) {
@@ -97,18 +101,18 @@ public record EpochSamples(
    */
   public EpochSamples withUsage(int unit, Map<Long, Usage> answers) {
     int hour = unit / Epoch.UNITS_PER_HOUR;
-    Map<Key, HourUsage> more = new HashMap<>(usage);
+    Map<Key, HourUsage> updated = new HashMap<>(usage);
     answers.forEach((id, answer) ->
-        more.put(
+        updated.put(
             new Key(hour, id),
             usage(hour, id).with(new HourUsage.Reading(unit % Epoch.UNITS_PER_HOUR, answer))));
-    return new EpochSamples(epoch, hours, audits, more, Optional.empty());
+    return new EpochSamples(epoch, hours, audits, updated, Optional.empty());
   }
 
   /** Returns whether the samples were signed for this network after the epoch had ended. */
   public boolean isSignedAsFinal(OperatorId rewards) {
     return signature
-        .filter(own -> own.rewards.equals(rewards) && own.time >= epoch.end())
+        .filter(signed -> signed.rewards.equals(rewards) && signed.time >= epoch.end())
         .isPresent();
   }
 
@@ -124,10 +128,10 @@ public record EpochSamples(
    */
   public EpochSamples with(int unit, Map<Long, OptionalLong> latencyMicros) {
     int hour = unit / Epoch.UNITS_PER_HOUR;
-    Map<Key, HourSamples> more = new HashMap<>(hours);
+    Map<Key, HourSamples> updated = new HashMap<>(hours);
     latencyMicros.forEach((id, latency) ->
-        more.put(new Key(hour, id), hour(hour, id).with(unit % Epoch.UNITS_PER_HOUR, latency)));
-    return new EpochSamples(epoch, more, audits, usage, Optional.empty());
+        updated.put(new Key(hour, id), hour(hour, id).with(unit % Epoch.UNITS_PER_HOUR, latency)));
+    return new EpochSamples(epoch, updated, audits, usage, Optional.empty());
   }
 
   /**

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
  *
  * @param verdicts one letter for each of the 240 units: {@link #UP}, {@link #DOWN} or {@link
  *     #UNOBSERVED}
- * @param latencySumMicros of the probes in the units that are up
+ * @param latencySumMicros the total latency of the probes in the units that are up
  */
 public record HourSamples(String verdicts, long latencySumMicros) {
   public static final char UP = 'U';

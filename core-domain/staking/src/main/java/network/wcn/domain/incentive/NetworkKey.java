@@ -14,7 +14,10 @@ import network.wcn.domain.identity.PeerId;
 public record NetworkKey(Bytes bytes) {
   public static final int SIZE_BYTES = 32;
 
+  /** The prime of the curve's field. */
   private static final BigInteger P = BigInteger.TWO.pow(255).subtract(BigInteger.valueOf(19));
+
+  /** The constant d of the curve's equation. */
   private static final BigInteger D =
       BigInteger.valueOf(-121_665).multiply(BigInteger.valueOf(121_666).modInverse(P)).mod(P);
 

@@ -13,7 +13,7 @@ public sealed interface OpenCall extends IncentiveCall.OfOpenNetwork {
   /**
    * Makes the sender the owner of a candidate.
    *
-   * @param keySignature of the {@link RegistryMessage.Registration}
+   * @param keySignature the network key's signature of the {@link RegistryMessage.Registration}
    * @param operatorSignature the consent of the operator's account
    */
   record Apply(

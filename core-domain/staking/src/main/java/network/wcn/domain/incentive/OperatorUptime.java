@@ -32,6 +32,8 @@ public final class OperatorUptime {
   public record Outage(long start, long end) {}
 
   /**
+   * Tallies the samples of the operator {@code id}.
+   *
    * @param oracles the samples of each oracle
    * @throws IllegalArgumentException if some are of another epoch
    */

@@ -19,12 +19,13 @@ public record OwnWord(
   private static final long MAX_STORED_BYTES = 1_000_000_000_000_000L;
 
   /** A reading with its unit counted from the epoch's start. */
-  private record Timed(int unit, Usage usage) {
-    boolean canFollow(Timed earlier) {
-      long max = (unit - earlier.unit + 1L) * Epoch.UNIT_SECONDS * MAX_OPERATIONS_PER_SECOND;
+  private record TimedReading(int unit, Usage usage) {
+    boolean canFollow(TimedReading earlier) {
+      long maxOperations =
+          (unit - earlier.unit + 1L) * Epoch.UNIT_SECONDS * MAX_OPERATIONS_PER_SECOND;
       long reads = usage.reads() - earlier.usage.reads();
       long writes = usage.writes() - earlier.usage.writes();
-      return reads >= 0 && writes >= 0 && reads + writes <= max;
+      return reads >= 0 && writes >= 0 && reads + writes <= maxOperations;
     }
   }
 
@@ -35,13 +36,13 @@ public record OwnWord(
    * second database counts nothing twice, and an oracle outage within a run loses nothing.
    */
   static OwnWord of(EpochSamples oracle, long id) {
-    Map<Long, Timed> lastOfRun = new HashMap<>();
+    Map<Long, TimedReading> lastOfRun = new HashMap<>();
     Map<Integer, Long> bytesByHour = new HashMap<>();
     long reads = 0;
     long writes = 0;
     long rejected = 0;
-    for (Timed reading : readings(oracle, id)) {
-      Timed earlier = lastOfRun.getOrDefault(reading.usage.run(), reading);
+    for (TimedReading reading : readings(oracle, id)) {
+      TimedReading earlier = lastOfRun.getOrDefault(reading.usage.run(), reading);
       if (reading.usage.storedBytes() > MAX_STORED_BYTES || !reading.canFollow(earlier)) {
         rejected++;
         continue;
@@ -56,11 +57,12 @@ public record OwnWord(
     return new OwnWord(reads, writes, byteHours / Math.max(1, hours), hours, rejected);
   }
 
-  private static List<Timed> readings(EpochSamples oracle, long id) {
-    List<Timed> readings = new ArrayList<>();
+  private static List<TimedReading> readings(EpochSamples oracle, long id) {
+    List<TimedReading> readings = new ArrayList<>();
     for (int hour = 0; hour < Epoch.HOURS; hour++) {
       for (HourUsage.Reading reading : oracle.usage(hour, id).readings()) {
-        readings.add(new Timed(hour * Epoch.UNITS_PER_HOUR + reading.unit(), reading.usage()));
+        readings.add(
+            new TimedReading(hour * Epoch.UNITS_PER_HOUR + reading.unit(), reading.usage()));
       }
     }
     return readings;

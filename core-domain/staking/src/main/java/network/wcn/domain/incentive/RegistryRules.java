@@ -27,13 +27,14 @@ public final class RegistryRules {
    */
   public Optional<IncentiveRefusal> refusal(
       RegistryCall call, OperatorId sender, boolean isManager) {
-    Optional<IncentiveRefusal> role =
+    Optional<IncentiveRefusal> missingRole =
         isManager
             ? Optional.empty()
             : IncentiveError.MISSING_ROLE.refuse(sender, Role.REGISTRY_MANAGER);
     return switch (call) {
-      case IncentiveCall.Register register -> role.or(() -> checkRegistration(register));
-      case IncentiveCall.Remove(long id) -> role.or(() -> checkAuthority(id, sender, isManager));
+      case IncentiveCall.Register register -> missingRole.or(() -> checkRegistration(register));
+      case IncentiveCall.Remove(long id) ->
+          missingRole.or(() -> checkAuthority(id, sender, isManager));
       case IncentiveCall.RotateKey rotation ->
           checkAuthority(rotation.id(), sender, isManager).or(() -> checkRotation(rotation));
       case IncentiveCall.TransferOperator transfer ->

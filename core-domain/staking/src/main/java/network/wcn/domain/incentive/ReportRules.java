@@ -17,6 +17,8 @@ public final class ReportRules {
   private final Set<Long> eligible;
 
   /**
+   * Creates the rules for the contract's current state.
+   *
    * @param next the first epoch without a report
    * @param lastRevision the revision of the previous epoch's report; 0 if no report was ever
    *     accepted
@@ -33,10 +35,10 @@ public final class ReportRules {
 
   /** Returns the first rule that the report breaks. Does not check the sender's role. */
   public Optional<IncentiveRefusal> refusal(EpochReport report, long revision, long now) {
-    long expected = report.epoch().equals(next) ? 1 : lastRevision + 1;
+    long expectedRevision = report.epoch().equals(next) ? 1 : lastRevision + 1;
     return checkShape(report)
         .or(() -> checkEpochOrder(report.epoch(), now))
-        .or(() -> checkContent(report, revision, expected));
+        .or(() -> checkContent(report, revision, expectedRevision));
   }
 
   /** Like {@link #refusal}, for an epoch whose report was voided at {@code voidedRevision}. */
@@ -58,14 +60,14 @@ public final class ReportRules {
   }
 
   private Optional<IncentiveRefusal> checkContent(
-      EpochReport report, long revision, long expected) {
+      EpochReport report, long revision, long expectedRevision) {
     return checkSorted(report.entries())
         .or(() ->
             report.entries().stream().flatMap(entry -> checkEntry(entry).stream()).findFirst())
         .or(() ->
-            revision == expected
+            revision == expectedRevision
                 ? Optional.empty()
-                : IncentiveError.WRONG_REVISION.refuse(expected, revision));
+                : IncentiveError.WRONG_REVISION.refuse(expectedRevision, revision));
   }
 
   private static Optional<IncentiveRefusal> checkShape(EpochReport report) {

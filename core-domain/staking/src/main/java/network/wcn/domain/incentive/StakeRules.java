@@ -27,6 +27,8 @@ public final class StakeRules {
   private final long latestEnd;
 
   /**
+   * Creates the rules for {@code lock} at the Unix second {@code now}.
+   *
    * @param maxLockSeconds how far ahead a lock may end
    */
   public StakeRules(StakeLock lock, long now, long maxLockSeconds) {

@@ -23,8 +23,8 @@ import network.wcn.domain.incentive.Scores;
  */
 public record Backing(BigInteger ownWeight, OptionalInt commissionBps, List<Backer> backers) {
   /**
-   * When the list is full, a heavier holder displaces the lightest backer, which returns when a
-   * backer leaves.
+   * When the list is full, a holder with more stake weight displaces the backer with the least. The
+   * displaced backer returns when another one leaves.
    */
   public static final int MAX_BACKERS = 32;
 
@@ -42,11 +42,14 @@ public record Backing(BigInteger ownWeight, OptionalInt commissionBps, List<Back
 
   /** Returns a backer's share of a reward, rounded down; 0 if the account is not a backer. */
   public BigInteger partOf(OperatorId account, BigInteger reward) {
-    BigInteger kept = BPS.subtract(BigInteger.valueOf(commissionBps.orElse(0)));
+    BigInteger backersShareBps = BPS.subtract(BigInteger.valueOf(commissionBps.orElse(0)));
     return backers.stream()
         .filter(backer -> backer.account().equals(account) && backer.weight().signum() > 0)
         .map(backer ->
-            reward.multiply(kept).multiply(backer.weight()).divide(weight().multiply(BPS)))
+            reward
+                .multiply(backersShareBps)
+                .multiply(backer.weight())
+                .divide(weight().multiply(BPS)))
         .findFirst()
         .orElse(BigInteger.ZERO);
   }

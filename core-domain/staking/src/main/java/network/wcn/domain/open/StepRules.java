@@ -26,7 +26,8 @@ record StepRules(Roster roster, Holders holders) {
     if (roster.isPaused()) {
       return waitFor(IncentiveError.PAUSED);
     }
-    if (progress.deadline() == 0) {
+    boolean isBetweenMigrations = progress.deadline() == 0;
+    if (isBetweenMigrations) {
       return roster.now() < progress.restsUntil()
           ? waitFor(IncentiveError.RESTING, progress.restsUntil())
           : start();
@@ -50,22 +51,24 @@ record StepRules(Roster roster, Holders holders) {
     if (leaver.filter(roster::isReviewDue).isPresent()) {
       return waitFor(IncentiveError.REVIEW_DUE, leaver.get().address());
     }
-    int staying = roster.members().size() - dropped.size();
-    int needed = Math.max(0, roster.minimum() - staying);
-    if (needed > MAX_JOINING) {
+    int stayingCount = roster.members().size() - dropped.size();
+    int neededJoiners = Math.max(0, roster.minimum() - stayingCount);
+    if (neededJoiners > MAX_JOINING) {
       return waitFor(IncentiveError.TOO_MANY_UNPROVEN);
     }
     boolean isJoinOptional =
-        needed == 0 && dropped.isEmpty() && (leaver.isEmpty() || staying == roster.minimum());
+        neededJoiners == 0
+            && dropped.isEmpty()
+            && (leaver.isEmpty() || stayingCount == roster.minimum());
     List<Standing> joining =
         roster.candidates().stream()
             .filter(roster::hasPassed)
-            .limit(isJoinOptional ? 1 : needed)
+            .limit(isJoinOptional ? 1 : neededJoiners)
             .toList();
     Stream<Standing> permittedLeaver =
-        leaver.stream().filter(unused -> staying + joining.size() > roster.minimum());
+        leaver.stream().filter(unused -> stayingCount + joining.size() > roster.minimum());
     List<Standing> leaving = Stream.concat(dropped.stream(), permittedLeaver).toList();
-    return waitForCandidates(joining, needed, isJoinOptional)
+    return waitForCandidates(joining, neededJoiners, isJoinOptional)
         .or(() -> waitForProvenMembers(joining, leaving))
         .or(() -> leaving.isEmpty() ? waitForMemberStake() : Optional.empty())
         .or(this::maintenanceDelay)
@@ -109,13 +112,13 @@ record StepRules(Roster roster, Holders holders) {
   }
 
   private Optional<Step> waitForCandidates(
-      List<Standing> joining, int needed, boolean isJoinOptional) {
-    Optional<Standing> changed = joining.stream().filter(roster::isReviewDue).findFirst();
-    if (changed.isPresent()) {
-      return Optional.of(waitFor(IncentiveError.REVIEW_DUE, changed.get().address()));
+      List<Standing> joining, int neededJoiners, boolean isJoinOptional) {
+    Optional<Standing> awaitingReview = joining.stream().filter(roster::isReviewDue).findFirst();
+    if (awaitingReview.isPresent()) {
+      return Optional.of(waitFor(IncentiveError.REVIEW_DUE, awaitingReview.get().address()));
     }
-    if (joining.size() < needed) {
-      return Optional.of(waitFor(IncentiveError.TOO_FEW_CANDIDATES, joining.size(), needed));
+    if (joining.size() < neededJoiners) {
+      return Optional.of(waitFor(IncentiveError.TOO_FEW_CANDIDATES, joining.size(), neededJoiners));
     }
     if (isJoinOptional && joining.isEmpty()) {
       return Optional.of(waitFor(IncentiveError.NOTHING_TO_DO));
@@ -156,13 +159,13 @@ record StepRules(Roster roster, Holders holders) {
         .isEmpty()) {
       return Optional.empty();
     }
-    long limit = roster.rules().deadline().toSeconds();
-    long until = roster.progress().heldUpSince() + limit;
+    long maxDelaySeconds = roster.rules().deadline().toSeconds();
+    long until = roster.progress().heldUpSince() + maxDelaySeconds;
     if (roster.now() < until) {
       return Optional.of(waitFor(IncentiveError.HELD_UP_BY_MAINTENANCE, until));
     }
-    return roster.now() > until + limit
-        ? Optional.of(new Step.NoticeMaintenance(roster.now() + limit))
+    return roster.now() > until + maxDelaySeconds
+        ? Optional.of(new Step.NoticeMaintenance(roster.now() + maxDelaySeconds))
         : Optional.empty();
   }
 

@@ -108,24 +108,27 @@ record SeededBug(
 
   /** Returns a seed that detects this bug: the known seed, or else the first of many that does. */
   Optional<Detection> detect(Sources sources) throws IOException {
-    Optional<Detection> noticed = detect(sources, seed, 1);
-    return noticed.isPresent() ? noticed : detect(sources, 0, MAX_SEEDS);
+    Optional<Detection> detection = detect(sources, seed, 1);
+    return detection.isPresent() ? detection : detect(sources, 0, MAX_SEEDS);
   }
 
   /** Compiles the changed class and runs seeds from {@code first} on until one fails. */
   private Optional<Detection> detect(Sources sources, int first, int seeds) throws IOException {
     try {
       ClassLoader changed = new ChangedClasses(compile(sources));
-      Object copy = copySettings(changed);
+      Object settingsCopy = copySettings(changed);
       Method run =
-          changed.loadClass(simulation().getName()).getMethod("run", long.class, copy.getClass());
+          changed
+              .loadClass(simulation().getName())
+              .getMethod("run", long.class, settingsCopy.getClass());
       for (long seed = first; seed < first + seeds; seed++) {
         try {
-          run.invoke(null, seed, copy);
+          run.invoke(null, seed, settingsCopy);
         } catch (InvocationTargetException failed) {
-          String how = String.valueOf(failed.getCause());
+          String failure = String.valueOf(failed.getCause());
           return Optional.of(
-              new Detection(seed, how.replaceFirst(".*broken: ", "").replaceFirst("\\. .*", "")));
+              new Detection(
+                  seed, failure.replaceFirst(".*broken: ", "").replaceFirst("\\. .*", "")));
         }
       }
       return Optional.empty();
@@ -151,7 +154,7 @@ record SeededBug(
         .newInstance(values.toArray());
   }
 
-  /** Returns the source of its class, with the bug in it. */
+  /** Returns the source of {@link #file} with the bug injected. */
   String changedSource(Path project) throws IOException {
     String source = Files.readString(findSource(project));
     if (source.split(Pattern.quote(line), -1).length != 2) {
@@ -248,9 +251,11 @@ record SeededBug(
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
       ByteArrayOutputStream bytes = changed.get(name);
-      try (InputStream usual = getResourceAsStream(name.replace('.', '/') + ".class")) {
+      try (InputStream unchangedClass = getResourceAsStream(name.replace('.', '/') + ".class")) {
         byte[] code =
-            bytes == null ? Objects.requireNonNull(usual).readAllBytes() : bytes.toByteArray();
+            bytes == null
+                ? Objects.requireNonNull(unchangedClass).readAllBytes()
+                : bytes.toByteArray();
         return defineClass(name, code, 0, code.length);
       } catch (IOException e) {
         throw new ClassNotFoundException(name, e);

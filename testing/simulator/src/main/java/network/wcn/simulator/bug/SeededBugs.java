@@ -11,7 +11,7 @@ import network.wcn.simulator.world.World;
 
 /** Lists the bugs that we put into the code on purpose, to check that the simulator finds them. */
 public final class SeededBugs {
-  /** The default settings, but always with strategy 0 and without direct calls. */
+  /** The default settings, but always with the uniform layout and without direct calls. */
   private static final SimulationSettings UNIFORM =
       SimulationSettings.DEFAULT.withPlacedPercent(0).withDirectPercent(0);
 
@@ -41,7 +41,7 @@ public final class SeededBugs {
   /**
    * Few clients, and idle periods of days after which operators regain shards that they once had.
    */
-  private static final SimulationSettings RARE =
+  private static final SimulationSettings FEW_CLIENTS =
       new SimulationSettings(10, 8, 3, 6, 5, 3, 3, 16, 72, 60, 0, 0, 0);
 
   /** Two clients and many records, so that a partly replicated record stays so for a while. */
@@ -49,7 +49,7 @@ public final class SeededBugs {
       new SimulationSettings(5, 2, 20, 6, 5, 3, 3, 16, 4, 100, 0, 0, 0);
 
   /** Like {@link #QUIET}, but after days operators regain shards that they once had. */
-  private static final SimulationSettings COMING_BACK =
+  private static final SimulationSettings REGAINED_SHARDS =
       new SimulationSettings(10, 2, 20, 6, 5, 3, 3, 16, 72, 100, 0, 0, 0);
 
   /** Networks with regions, where partly replicated records stay so while the layout changes. */
@@ -81,23 +81,28 @@ public final class SeededBugs {
   public static int printTable(PrintStream out, Path project, String classPath) throws IOException {
     SeededBug.Sources sources = new SeededBug.Sources(project, classPath);
     out.printf("%-50s %5s  %s%n", "bug", "seed", "promise that it breaks");
-    int unnoticed = 0;
+    int undetectedCount = 0;
     for (SeededBug bug : ALL) {
-      Optional<SeededBug.Detection> noticed = bug.detect(sources);
+      Optional<SeededBug.Detection> detection = bug.detect(sources);
       out.println(
-          noticed
+          detection
               .map(found -> "%-50s %5d  %s".formatted(bug, found.seed(), found.guarantee()))
               .orElseGet(() -> "%-50s     -  none".formatted(bug)));
-      unnoticed += noticed.isPresent() ? 0 : 1;
+      undetectedCount += detection.isPresent() ? 0 : 1;
     }
-    return unnoticed;
+    return undetectedCount;
   }
 
-  private static SeededBug bug(String name, int seed, String file, String line, String broken) {
-    return new SeededBug(name, seed, file, line, broken, UNIFORM, World.Kind.PLAIN);
+  /**
+   * Returns a bug that replaces {@code original} in the class {@code file}. {@code seed} is known
+   * to detect it.
+   */
+  private static SeededBug bug(
+      String name, int seed, String file, String original, String replacement) {
+    return new SeededBug(name, seed, file, original, replacement, UNIFORM, World.Kind.PLAIN);
   }
 
-  private static final List<SeededBug> WITHOUT_LIAR =
+  private static final List<SeededBug> OF_PLAIN_SIMULATION =
       List.of(
           bug(
                   "theLastArrivalWins",
@@ -260,9 +265,9 @@ public final class SeededBugs {
                   "completionComesBeforeTheData",
                   0,
                   "MigrationDriver",
-                  "isCopying() && planned().isComplete()",
+                  "isCopying() && currentSchedule().isComplete()",
                   "isCopying()")
-              .in(RARE),
+              .in(FEW_CLIENTS),
           bug(
                   "aLeaverDropsShardsDuringTheMigration",
                   4,
@@ -363,7 +368,7 @@ public final class SeededBugs {
               8,
               "ComparableAnswer",
               "return expiration.equals(other.expiration)",
-              "return exact != other.exact || expiration.equals(other.expiration)"),
+              "return hasMetadata != other.hasMetadata || expiration.equals(other.expiration)"),
           bug(
               "clientsNeverLookAtTheirClock",
               0,
@@ -377,14 +382,14 @@ public final class SeededBugs {
                   "OperatorShards",
                   "!isHeld(shard) && (view",
                   "!isHeld(shard) && isHeld(shard) && (view")
-              .in(COMING_BACK),
+              .in(REGAINED_SHARDS),
           bug(
                   "copyingBeginsTooEarly",
                   33,
                   "KeyspaceSchedule",
                   "return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());",
                   "return 0;")
-              .in(RARE),
+              .in(FEW_CLIENTS),
           bug(
               "nodesTrustTheirClock",
               16,
@@ -395,7 +400,7 @@ public final class SeededBugs {
                   "aDatabaseThatLostItsDataAnswersReads",
                   124,
                   "StorageReads",
-                  "if (lacks(read)) {",
+                  "if (isShardMissing(read)) {",
                   "if (read == null) {")
               .in(QUIET),
           bug(
@@ -426,7 +431,12 @@ public final class SeededBugs {
                   "isVotedOn && isToBeRemoved(key, header)",
                   "isVotedOn")
               .in(PLACED_FOR_DAYS),
-          bug("placementIgnoresRegions", 0, "Spread", "REGION_PAIR = 16;", "REGION_PAIR = 0;")
+          bug(
+                  "placementIgnoresRegions",
+                  0,
+                  "Spread",
+                  "REGION_PAIR_COST = 16;",
+                  "REGION_PAIR_COST = 0;")
               .in(PLACED),
           bug(
                   "nodesForwardNothing",
@@ -531,7 +541,7 @@ public final class SeededBugs {
 
   static final List<SeededBug> ALL =
       Stream.of(
-              WITHOUT_LIAR,
+              OF_PLAIN_SIMULATION,
               VerifiedBugs.ALL,
               OutageBugs.ALL,
               AbsenceBugs.ALL,

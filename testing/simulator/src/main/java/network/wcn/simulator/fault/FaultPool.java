@@ -28,7 +28,7 @@ import network.wcn.simulator.world.World;
  * and its faults overlap freely. The only limit is that one replica at a time loses data.
  */
 public final class FaultPool {
-  /** The most by which a client's clock may be ahead of a database's. */
+  /** An error so small that a database could attribute it to a client's fast clock. */
   private static final long SMALL_ERROR_SECONDS = 150;
 
   private static final List<Long> CLOCK_ERROR_SECONDS =
@@ -36,6 +36,8 @@ public final class FaultPool {
 
   private static final List<DiskBudget.Level> STRICT_LEVELS =
       List.of(DiskBudget.Level.DELETES_OF_STORED_VALUES, DiskBudget.Level.NO_WRITES);
+
+  private static final long MAX_IDLE_WITH_WRONG_CLOCKS_NANOS = 2_400 * World.SECOND;
 
   /** What can go wrong. */
   private enum Kind {
@@ -62,7 +64,7 @@ public final class FaultPool {
   private final Set<Integer> laggingSlots = new TreeSet<>();
 
   /** When each operator last came back, or got space again. */
-  private final Map<Integer, Long> returnedNanos = new HashMap<>();
+  private final Map<Integer, Long> returnedAtNanos = new HashMap<>();
 
   private boolean isOverQuota;
   private long clockErrorSeconds;
@@ -149,7 +151,7 @@ public final class FaultPool {
   public long availableSinceNanos(int slot) {
     return awaySlots.contains(slot) || fullDiskSlots.contains(slot)
         ? Long.MAX_VALUE
-        : returnedNanos.getOrDefault(slot, 0L);
+        : returnedAtNanos.getOrDefault(slot, 0L);
   }
 
   /**
@@ -157,7 +159,9 @@ public final class FaultPool {
    * manual allows.
    */
   public long maxIdleNanos() {
-    return clockErrorSeconds > SMALL_ERROR_SECONDS ? 2_400 * World.SECOND : Long.MAX_VALUE;
+    return clockErrorSeconds > SMALL_ERROR_SECONDS
+        ? MAX_IDLE_WITH_WRONG_CLOCKS_NANOS
+        : Long.MAX_VALUE;
   }
 
   /** Starts or ends one fault. */
@@ -207,15 +211,17 @@ public final class FaultPool {
       return;
     }
     mayUndoDeletes |= isCopying();
-    int way = random.nextInt(4);
-    world.trace(() -> "operator " + slot + " leaves in way " + way);
-    if (way == 0) {
+    int variant = random.nextInt(4);
+    boolean isPartitioned = variant == 0;
+    boolean stopsNodesToo = variant > 1;
+    world.trace(() -> "operator " + slot + " leaves in way " + variant);
+    if (isPartitioned) {
       world.network.cutOff(slot);
       world.wake();
       world.pass(120 * World.SECOND); // A replica notices only a partition that lasts.
     } else {
       database(slot).crash();
-      if (way > 1) {
+      if (stopsNodesToo) {
         world.operator(slot).nodes.forEach(SimulatedNode::crash);
       }
     }
@@ -224,7 +230,7 @@ public final class FaultPool {
   private void bringBack(int slot) {
     world.trace(() -> "operator " + slot + " returns");
     awaySlots.remove(slot);
-    returnedNanos.put(slot, world.nowNanos());
+    returnedAtNanos.put(slot, world.nowNanos());
     world.network.reconnect(slot);
     database(slot).restart();
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
@@ -260,7 +266,7 @@ public final class FaultPool {
   public void makeRoom(int slot) {
     world.trace(() -> "operator " + slot + " gets disk space");
     if (fullDiskSlots.remove(slot) && database(slot).disk.level() != DiskBudget.Level.ALL_WRITES) {
-      returnedNanos.put(slot, world.nowNanos());
+      returnedAtNanos.put(slot, world.nowNanos());
     }
     database(slot).disk.removeOtherFiles();
   }

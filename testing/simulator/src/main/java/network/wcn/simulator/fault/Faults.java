@@ -18,8 +18,25 @@ import network.wcn.simulator.world.World;
  * compactions.
  */
 public final class Faults {
+  /**
+   * The kinds of short fault. {@link #WRONG_CLOCKS} must be last, because some scenarios omit it.
+   */
+  private enum Kind {
+    DATABASE_CRASH,
+    POWER_CUT,
+    NODE_CRASH,
+    ALL_NODES_CRASH,
+    SLOW_DISK,
+    COMPACTION,
+    FULL_DISKS,
+    PARTITION,
+    WRONG_CLOCKS
+  }
+
   private final World world;
   private final SplittableRandom random;
+
+  /** The operators whose databases are in a {@linkplain #startLongOutage() long outage}. */
   private final Set<SimulatedOperator> away = new LinkedHashSet<>();
 
   /** The operators that were away most recently, and may have missed deletes. */
@@ -36,7 +53,8 @@ public final class Faults {
     long atNanos = random.nextLong(World.SECOND / 10, World.SECOND);
     while (atNanos < lengthNanos) {
       int victim = random.nextInt(world.operators.size());
-      int kind = random.nextInt(world.scenario.hasWrongClocks() ? 9 : 8);
+      int kindCount = Kind.values().length - (world.scenario.hasWrongClocks() ? 0 : 1);
+      Kind kind = Kind.values()[random.nextInt(kindCount)];
       long durationNanos = random.nextLong(World.SECOND / 5, 3 * World.SECOND);
       boolean hitsRegion = world.scenario.geography().isPresent() && random.nextInt(6) == 0;
       world.after(
@@ -48,15 +66,15 @@ public final class Faults {
     }
   }
 
-  private void injectFault(int victim, int kind, long durationNanos) {
+  private void injectFault(int victim, Kind kind, long durationNanos) {
     SimulatedOperator operator = world.operator(victim);
     switch (kind) {
-      case 0 -> {
+      case DATABASE_CRASH -> {
         crash(operator.database, durationNanos);
         breakDisk(operator, durationNanos);
       }
-      case 1 -> {
-        // A power cut: all other databases crash at once, and lose their unsynced writes.
+      case POWER_CUT -> {
+        // All other databases crash at once, and lose their unsynced writes.
         List<SimulatedDatabase> others =
             world.operators.stream()
                 .filter(other -> other != operator)
@@ -71,19 +89,19 @@ public final class Faults {
                   crash(database, durationNanos / 2);
                 }));
       }
-      case 2 -> crash(operator.nodes.get(random.nextInt(2)), durationNanos);
-      case 3 -> operator.nodes.forEach(node -> crash(node, durationNanos));
-      case 4 -> {
+      case NODE_CRASH -> crash(operator.nodes.get(random.nextInt(2)), durationNanos);
+      case ALL_NODES_CRASH -> operator.nodes.forEach(node -> crash(node, durationNanos));
+      case SLOW_DISK -> {
         operator.database.setSlow(true);
         world.after(durationNanos, () -> operator.database.setSlow(false));
       }
-      case 5 -> operator.database.compact();
-      case 6 -> fillDisks(operator, durationNanos);
-      case 7 -> {
+      case COMPACTION -> operator.database.compact();
+      case FULL_DISKS -> fillDisks(operator, durationNanos);
+      case PARTITION -> {
         world.network.cutOff(victim);
         world.after(durationNanos, () -> world.network.reconnect(victim));
       }
-      default -> {
+      case WRONG_CLOCKS -> {
         // From 10 seconds to months, forwards or backwards.
         long maxSeconds = (long) Math.pow(10, random.nextInt(1, 8));
         setClocks(victim, random.nextLong(-maxSeconds, maxSeconds) * World.SECOND);

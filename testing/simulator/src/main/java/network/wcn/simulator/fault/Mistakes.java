@@ -41,7 +41,7 @@ public final class Mistakes {
 
   private final World world;
   private final Workload workload;
-  private final LongConsumer pass;
+  private final LongConsumer advanceTime;
   private final SplittableRandom random;
   private final int slot;
   private final SimulatedOperator operator;
@@ -52,12 +52,15 @@ public final class Mistakes {
   private final List<Integer> secondHalf;
 
   /**
-   * @param pass advances the simulation by the given nanoseconds
+   * Chooses the operator that will make the mistake.
+   *
+   * @param advanceTime advances the simulation by the given nanoseconds
    */
-  public Mistakes(World world, Workload workload, LongConsumer pass, SplittableRandom random) {
+  public Mistakes(
+      World world, Workload workload, LongConsumer advanceTime, SplittableRandom random) {
     this.world = world;
     this.workload = workload;
-    this.pass = pass;
+    this.advanceTime = advanceTime;
     this.random = random;
     List<Integer> replicas =
         new ArrayList<>(
@@ -76,7 +79,7 @@ public final class Mistakes {
 
   public void makeRandomMistake() {
     world.nodes().forEach(SimulatedNode::upgrade);
-    pass.accept(PAUSE_NANOS);
+    advanceTime.accept(PAUSE_NANOS);
     if (world.operators.stream().anyMatch(each -> each.database.lacksAnyOf(ShardSet.ALL))) {
       throw new SimulationException(
           Guarantee.UPGRADES_KEEP_DATA, "a directory is refilled after it has got its identity");
@@ -118,7 +121,7 @@ public final class Mistakes {
     world.operators.forEach(each -> each.database.crash());
     operator.database.restartOn(snapshot);
     start(operator);
-    pass.accept(PAUSE_NANOS + random.nextLong(2 * World.SECOND));
+    advanceTime.accept(PAUSE_NANOS + random.nextLong(2 * World.SECOND));
     secondHalf.forEach(other -> start(world.operator(other)));
     if (random.nextBoolean()) {
       // All nodes answer at once, so nobody waits for a missing one.
@@ -127,9 +130,9 @@ public final class Mistakes {
     // Clients work throughout the startup, because a bug might let the outdated database vote for
     // only a moment.
     workload.workFor(STARTING_NANOS);
-    pass.accept(STARTING_NANOS + PAUSE_NANOS);
+    advanceTime.accept(STARTING_NANOS + PAUSE_NANOS);
     world.operators.forEach(Mistakes::start);
-    pass.accept(PAUSE_NANOS);
+    advanceTime.accept(PAUSE_NANOS);
   }
 
   private static void start(SimulatedOperator stopped) {
@@ -157,7 +160,7 @@ public final class Mistakes {
     if (random.nextBoolean()) {
       // The duplicate takes over, which makes the original the outdated instance.
       operator.database.crash();
-      pass.accept(PAUSE_NANOS);
+      advanceTime.accept(PAUSE_NANOS);
       workWithout(secondHalf);
     }
     duplicate.crash();
@@ -174,17 +177,17 @@ public final class Mistakes {
     int lender = firstHalf.getFirst();
     operator.nodes.forEach(SimulatedNode::crash);
     world.chain.listNodes(slot, lender);
-    pass.accept(PAUSE_NANOS);
+    advanceTime.accept(PAUSE_NANOS);
     for (int restarted : List.of(lender, random.nextInt(world.operators.size()))) {
       world.operator(restarted).nodes.stream()
           .filter(SimulatedNode::isUp)
           .forEach(node -> node.restartWith(node.database()));
     }
-    pass.accept(PAUSE_NANOS);
+    advanceTime.accept(PAUSE_NANOS);
     requireVoteOf(lender);
     workWithout(secondHalf);
     world.chain.listNodes(slot, slot);
-    pass.accept(PAUSE_NANOS);
+    advanceTime.accept(PAUSE_NANOS);
     operator.nodes.forEach(SimulatedNode::restart);
     workWithout(firstHalf);
   }
@@ -204,10 +207,10 @@ public final class Mistakes {
     stopped.forEach(other -> world.operator(other).database.crash());
     for (int times = 0; times < 2; times++) {
       workload.workFor(WORK_NANOS);
-      pass.accept(PAUSE_NANOS);
+      advanceTime.accept(PAUSE_NANOS);
     }
     stopped.forEach(other -> world.operator(other).database.restart());
     // Wait for their nodes to repeat the ownership checks.
-    pass.accept(2 * DatabaseInstance.CHECK_INTERVAL_MILLIS * World.MILLI);
+    advanceTime.accept(2 * DatabaseInstance.CHECK_INTERVAL_MILLIS * World.MILLI);
   }
 }

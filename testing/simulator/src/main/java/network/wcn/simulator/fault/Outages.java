@@ -91,9 +91,10 @@ public final class Outages {
 
   /** Changes none, a few, most or all disks of a network that is off. */
   public void changeDisks() {
-    int percent = List.of(0, 15, 50, 100).get(random.nextInt(4));
+    int changedPercent = List.of(0, 15, 50, 100).get(random.nextInt(4));
     for (int slot : shuffledSlots()) {
-      Disk disk = random.nextInt(100) < percent ? Disk.values()[random.nextInt(1, 4)] : Disk.INTACT;
+      Disk disk =
+          random.nextInt(100) < changedPercent ? Disk.values()[random.nextInt(1, 4)] : Disk.INTACT;
       switch (disk) {
         case INTACT -> {}
         case EMPTY -> database(slot).loseData(true);
@@ -104,11 +105,11 @@ public final class Outages {
   }
 
   /**
-   * Lowers the history's expectations to what the selected {@code disks} hold, for each key where a
-   * replica has lost data. Does the same during a migration, which may copy a deleted value if one
-   * replica has purged the tombstone and another is not read.
+   * Lowers the history's expectations to what the disks selected by {@code countsDisk} hold, for
+   * each key where a replica has lost data. Does the same during a migration, which may copy a
+   * deleted value if one replica has purged the tombstone and another is not read.
    */
-  public void lowerExpectationsToDisks(IntPredicate disks) {
+  public void lowerExpectationsToDisks(IntPredicate countsDisk) {
     long afterCopySeconds = world.clocks.unixSeconds() + COPY_SECONDS;
     for (RecordKey key : history.keys()) {
       List<ReplicaSet> replicaSets = replicaSets(ShardId.of(key.key()));
@@ -116,18 +117,24 @@ public final class Outages {
         history.keepOnly(
             key,
             unpurged(
-                storedRecords(key, rebuildSources(replicaSets).stream().filter(disks::test)),
+                storedRecords(key, rebuildSources(replicaSets).stream().filter(countsDisk::test)),
                 afterCopySeconds));
-      } else if (replicaSets.size() > 1
-          && history.known(key).filter(known -> known.isLive(afterCopySeconds)).isEmpty()
-          && storedRecords(key, replicaSets.getFirst().slots().stream()).count()
-              < replicaSets.getFirst().slots().size()) {
+      } else if (mayMigrationUndoDelete(key, replicaSets, afterCopySeconds)) {
         history.keepOnly(
             key,
             unpurged(
                 storedRecords(key, replicaSets.getFirst().slots().stream()), afterCopySeconds));
       }
     }
+  }
+
+  private boolean mayMigrationUndoDelete(
+      RecordKey key, List<ReplicaSet> replicaSets, long afterCopySeconds) {
+    boolean isMigrating = replicaSets.size() > 1;
+    List<Integer> oldReplicas = replicaSets.getFirst().slots();
+    return isMigrating
+        && history.known(key).filter(known -> known.isLive(afterCopySeconds)).isEmpty()
+        && storedRecords(key, oldReplicas.stream()).count() < oldReplicas.size();
   }
 
   private static List<StoredRecord> unpurged(Stream<StoredRecord> records, long unixSeconds) {

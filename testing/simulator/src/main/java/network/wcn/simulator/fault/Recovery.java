@@ -27,7 +27,7 @@ public record Recovery(World world, History history, Workload workload, Faults f
    * replica holds to one more replica, until a majority holds it and the next read brings it to
    * all. If replicas differ in several fields, those are repaired one after another.
    */
-  private static final int MAX_SWEEPS = 12;
+  private static final int MAX_READ_PASSES = 12;
 
   public void healAndVerify(Scenario.ReadKind readKind) {
     FinalReads reads = new FinalReads(workload, history, world.settings);
@@ -41,6 +41,7 @@ public record Recovery(World world, History history, Workload workload, Faults f
       compact();
       workload.pass(2 * ComparisonSchedule.CYCLE_SECONDS * World.SECOND);
     }
+    // Reads must succeed even if one replica cannot store their repairs.
     SimulatedDatabase fullDatabase = world.operator(0).database;
     fullDatabase.setDiskFull(true);
     compact();
@@ -49,12 +50,12 @@ public record Recovery(World world, History history, Workload workload, Faults f
     workload.pass(SETTLING_NANOS);
     fullDatabase.setDiskFull(false);
     Optional<String> difference;
-    int sweeps = 0;
+    int readPasses = 0;
     do {
       reads.read(readKind);
       workload.pass(SETTLING_NANOS);
       difference = new Convergence(world, history).findDifference(readKind);
-    } while (difference.isPresent() && ++sweeps < MAX_SWEEPS);
+    } while (difference.isPresent() && ++readPasses < MAX_READ_PASSES);
     world.setReadsAskAll(false);
     world.nodes().forEach(SimulatedNode::checkIdle);
     workload.checkIdle();

@@ -22,7 +22,10 @@ public record Reorganisation(World world, Workload workload, Faults faults, Reco
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
   private static final int MAX_WAITS = 80;
 
-  /** Runs in one of eight networks that have a spare operator, and none that runs the reference. */
+  /**
+   * Runs with a chance of one in eight, provided that the network has a spare operator and is not
+   * mixed.
+   */
   public void maybeRun() {
     SplittableRandom random = world.splitRandom();
     if (random.nextInt(8) > 0

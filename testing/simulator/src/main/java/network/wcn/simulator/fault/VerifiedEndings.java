@@ -55,7 +55,7 @@ public final class VerifiedEndings {
 
   private int fieldCount;
 
-  /** The network must have had no fault or migration for a while. */
+  /** Prepares an ending. The network must have had no fault or migration for a while. */
   public VerifiedEndings(World world, LyingOperator liar) {
     this.world = world;
     this.liar = liar;

@@ -79,7 +79,7 @@ final class CompareAndSetHistory {
   private final List<Request> requests = new ArrayList<>();
 
   /** The applied compare-and-sets, by version. */
-  private final NavigableMap<RecordVersion, Request> chain = new TreeMap<>();
+  private final NavigableMap<RecordVersion, Request> appliedByVersion = new TreeMap<>();
 
   private Start current = new Start(Optional.empty());
 
@@ -175,10 +175,13 @@ final class CompareAndSetHistory {
           Guarantee.WRITES_ARE_DURABLE,
           "a write is hidden by an earlier one");
       require(
-          chain.put(version, request) == null,
+          appliedByVersion.put(version, request) == null,
           Guarantee.CONDITIONS_HOLD,
           "two writes have one version");
-      chain.tailMap(version).values().stream().limit(2).forEach(this::requireNoWriteInBetween);
+      // Check this write and its successor, whose predecessor has just changed.
+      appliedByVersion.tailMap(version).values().stream()
+          .limit(2)
+          .forEach(this::requireNoWriteInBetween);
     }
   }
 
@@ -187,16 +190,16 @@ final class CompareAndSetHistory {
    * expected.
    */
   private void requireNoWriteInBetween(Request request) {
-    RecordVersion before = chain.lowerKey(request.appliedVersion);
+    RecordVersion previousVersion = appliedByVersion.lowerKey(request.appliedVersion);
     RecordVersion expected = request.condition.orElseThrow().version();
     boolean isLinked =
-        before == null
+        previousVersion == null
             || (expected.isNone()
                 ? anyRequestSince(
-                    before,
+                    previousVersion,
                     other ->
                         mayBeDead(other) && !other.appliedVersion.isAfter(request.appliedVersion))
-                : !before.isAfter(expected));
+                : !previousVersion.isAfter(expected));
     require(isLinked, Guarantee.CONDITIONS_HOLD, "two writes have replaced one record");
   }
 
@@ -226,7 +229,7 @@ final class CompareAndSetHistory {
 
   /** Returns whether a matching request may have taken effect at or after {@code version}. */
   private boolean anyRequestSince(RecordVersion version, Predicate<Request> matches) {
-    boolean isPlain = !chain.containsKey(version);
+    boolean isPlain = !appliedByVersion.containsKey(version);
     return requests.reversed().stream()
         .anyMatch(request ->
             (request.mayBeAtOrAfter(version) || (isPlain && request.mayHide(version)))

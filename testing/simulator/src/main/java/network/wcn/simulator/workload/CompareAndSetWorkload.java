@@ -33,7 +33,7 @@ public final class CompareAndSetWorkload {
       new RecordKey.Field(SimulatedKeys.NAMESPACE, SimulatedKeys.key(0), SimulatedKeys.field(0));
   private static final RecordKey EXPIRING =
       new RecordKey.Single(SimulatedKeys.NAMESPACE, SimulatedKeys.key(1));
-  private static final RecordKey SHARED =
+  private static final RecordKey WITH_PLAIN_WRITES =
       new RecordKey.Single(SimulatedKeys.NAMESPACE, SimulatedKeys.key(2));
 
   private final World world;
@@ -51,7 +51,7 @@ public final class CompareAndSetWorkload {
     this.world = world;
     this.random = world.splitRandom();
     this.records =
-        Stream.of(FIELD, EXPIRING, SHARED)
+        Stream.of(FIELD, EXPIRING, WITH_PLAIN_WRITES)
             .map(key -> new CompareAndSetHistory(key, world.clocks))
             .toList();
     for (int i = 0; i < world.settings.clients(); i++) {
@@ -94,7 +94,7 @@ public final class CompareAndSetWorkload {
       list(client, record, then);
     } else if (choice <= 2) {
       write(client, record, Optional.of(Condition.ABSENT), then);
-    } else if (choice <= 4 && record.key().equals(SHARED)) {
+    } else if (choice <= 4 && record.key().equals(WITH_PLAIN_WRITES)) {
       write(client, record, Optional.empty(), then);
     } else {
       update(client, record, then);
@@ -165,14 +165,14 @@ public final class CompareAndSetWorkload {
       Operation operation,
       Runnable whenFailed,
       Consumer<Answer> whenAnswered) {
-    boolean mustWork = !mayFail;
+    boolean mustSucceed = !mayFail;
     client.run(
         operation,
         result -> {
           if (result instanceof ClientResult.Answered(Answer answer)) {
             answered++;
             whenAnswered.accept(answer);
-          } else if (mustWork) {
+          } else if (mustSucceed) {
             throw new SimulationException(
                 Guarantee.MAJORITY_SERVES, operation + " ends as " + result);
           } else {

@@ -37,7 +37,7 @@ import network.wcn.simulator.world.World;
 public final class CounterWorkload {
   private static final RecordKey KEY =
       new RecordKey.Single(SimulatedKeys.NAMESPACE, SimulatedKeys.key(0));
-  private static final long DISTANT_NANOS = 150 * World.MILLI;
+  private static final long DISTANT_CLIENT_DELAY_NANOS = 150 * World.MILLI;
 
   /**
    * Each increment raises the version by one, so increments may hide a plain write that is this
@@ -48,10 +48,10 @@ public final class CounterWorkload {
   private static final int MAX_ATTEMPTS = 12;
 
   /**
-   * The counter's value. {@code origin} is the version of its last reset, or 0 if it was absent
-   * before.
+   * The counter's value. {@code resetVersion} is the version of its last reset, or 0 if it was
+   * absent before.
    */
-  private record Count(long origin, long increments) {
+  private record Count(long resetVersion, long increments) {
     static Count of(Optional<LiveRecord> read) {
       return read.map(live -> ByteBuffer.wrap(live.value().toArray()))
           .map(in -> new Count(in.getLong(), in.getLong()))
@@ -60,7 +60,7 @@ public final class CounterWorkload {
 
     Bytes bytes() {
       return Bytes.wrap(
-          ByteBuffer.allocate(2 * Long.BYTES).putLong(origin).putLong(increments).array());
+          ByteBuffer.allocate(2 * Long.BYTES).putLong(resetVersion).putLong(increments).array());
     }
   }
 
@@ -68,7 +68,7 @@ public final class CounterWorkload {
   private final SplittableRandom random;
   private final List<Client> clients;
   private final Set<Count> applied = new HashSet<>();
-  private final Map<Long, Long> incrementsByOrigin = new HashMap<>();
+  private final Map<Long, Long> incrementsByReset = new HashMap<>();
   private long latestAcknowledgedPlainWrite;
   private long latestDeleteSent;
   private long untilNanos;
@@ -78,7 +78,11 @@ public final class CounterWorkload {
     this.world = world;
     this.random = world.splitRandom();
     this.clients =
-        List.of(new Client(0), new Client(0), new Client(DISTANT_NANOS), new Client(DISTANT_NANOS));
+        List.of(
+            new Client(0),
+            new Client(0),
+            new Client(DISTANT_CLIENT_DELAY_NANOS),
+            new Client(DISTANT_CLIENT_DELAY_NANOS));
   }
 
   public void workFor(long lengthNanos) {
@@ -105,22 +109,22 @@ public final class CounterWorkload {
   /** Lets a near client increment without a pause until a distant one has succeeded. */
   private void requireFairness() {
     clients.getFirst().runNextOperation();
-    new Client(4 * DISTANT_NANOS).increment(() -> untilNanos = 0);
+    new Client(4 * DISTANT_CLIENT_DELAY_NANOS).increment(() -> untilNanos = 0);
   }
 
   /** Returns a callback that checks the result of a read that begins now. */
   private Consumer<Count> newReadCheck() {
     long plainWrite = latestAcknowledgedPlainWrite;
-    Map<Long, Long> known = Map.copyOf(incrementsByOrigin);
+    Map<Long, Long> known = Map.copyOf(incrementsByReset);
     return found -> {
-      long origin = found.origin == 0 ? latestDeleteSent : found.origin;
+      long resetVersion = found.resetVersion == 0 ? latestDeleteSent : found.resetVersion;
       // With limited TTLs, this is guaranteed only while all replicas respond.
       require(
-          origin + TIE_MICROS >= plainWrite || world.maxTtl.equals(TimeToLive.MAX),
+          resetVersion + TIE_MICROS >= plainWrite || world.maxTtl.equals(TimeToLive.MAX),
           Guarantee.WRITES_ARE_DURABLE,
           "a plain write was lost to an increment: " + found);
       require(
-          found.origin == 0 || found.increments >= known.getOrDefault(found.origin, 0L),
+          found.resetVersion == 0 || found.increments >= known.getOrDefault(found.resetVersion, 0L),
           Guarantee.READS_ARE_MONOTONIC,
           "an increment was lost: " + found);
     };
@@ -141,6 +145,7 @@ public final class CounterWorkload {
       }
       Runnable then = () -> world.after(world.randomNanos(100, 20_000), this::runNextOperation);
 
+      // Near clients only increment and change the TTL. Distant ones also reset and delete.
       int choice = checksFairness ? 0 : random.nextInt(delayNanos == 0 ? 5 : 10);
       // No TTL changes in mixed networks: a reference replica that has missed a write
       // would give its stale value the version of the TTL change.
@@ -192,7 +197,7 @@ public final class CounterWorkload {
           "an increment keeps losing");
       long startNanos = world.nowNanos();
       Consumer<Count> check = newReadCheck();
-      Runnable again =
+      Runnable retry =
           () -> attempt(turn.afterLoss(world.nowNanos() - startNanos), number + 1, then);
       run(
           new Operation.Get(KEY),
@@ -200,12 +205,12 @@ public final class CounterWorkload {
           answer -> {
             Optional<LiveRecord> read = ((Answer.Found) answer).record();
             check.accept(Count.of(read));
-            replace(read, turn, then, world.nowNanos() < untilNanos ? again : then);
+            replace(read, turn, then, world.nowNanos() < untilNanos ? retry : then);
           });
     }
 
     private void replace(Optional<LiveRecord> read, Turn turn, Runnable then, Runnable whenLost) {
-      Count next = new Count(Count.of(read).origin, Count.of(read).increments + 1);
+      Count next = new Count(Count.of(read).resetVersion, Count.of(read).increments + 1);
       Condition condition =
           read.map(live ->
                   new Condition(live.version(), Optional.of(ReplicaMetadata.hash(live.value()))))
@@ -222,10 +227,10 @@ public final class CounterWorkload {
               return;
             }
             require(
-                next.origin == 0 || applied.add(next),
+                next.resetVersion == 0 || applied.add(next),
                 Guarantee.CONDITIONS_HOLD,
                 "two increments gave " + next);
-            incrementsByOrigin.merge(next.origin, next.increments, Math::max);
+            incrementsByReset.merge(next.resetVersion, next.increments, Math::max);
             acknowledgedId = condition.holdsOnlyOnce() ? id : 0;
             then.run();
           });

@@ -51,7 +51,7 @@ final class DescribedMap {
 
   private final Set<Link> seenExpired = new HashSet<>();
   private final Set<Link> keptAlive = new HashSet<>();
-  private long latestContent;
+  private long minContentGeneration;
 
   /**
    * The content of the key's single record. {@code link} identifies the update, and {@code content}
@@ -85,12 +85,12 @@ final class DescribedMap {
   }
 
   /** Returns the generation of the oldest fields that a read which begins now may see. */
-  long latestContent() {
-    return latestContent;
+  long minContentGeneration() {
+    return minContentGeneration;
   }
 
   void onApplied(Description description) {
-    latestContent = Math.max(latestContent, description.content.generation());
+    minContentGeneration = Math.max(minContentGeneration, description.content.generation());
     Optional.ofNullable(ttlChanges.get(description.link)).ifPresent(keptAlive::add);
     require(
         Collections.disjoint(keptAlive, seenExpired),

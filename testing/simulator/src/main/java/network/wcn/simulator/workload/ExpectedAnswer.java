@@ -39,45 +39,45 @@ final class ExpectedAnswer {
     History.Window window = history.window(beganSeconds, endedSeconds);
     switch (operation) {
       case Operation.Write write -> {
-        require(answer instanceof Answer.Done, answer);
+        if (!(answer instanceof Answer.Done)) {
+          throw wrongType(answer);
+        }
         history.onAcknowledged(write, knownRecord, window);
       }
       case Operation.Get get -> {
         if (answer instanceof Answer.Found(var found)) {
           history.checkRead(get.recordKey(), knownRecord, found, window);
         } else {
-          require(false, answer);
+          throw wrongType(answer);
         }
       }
       case Operation.GetExp getExp -> {
         if (answer instanceof Answer.Expires(var expiration)) {
           history.checkExpiration(getExp.recordKey(), knownRecord, expiration, window);
         } else {
-          require(false, answer);
+          throw wrongType(answer);
         }
       }
       case Operation.HCard hcard -> {
         if (answer instanceof Answer.Cardinality(long count)) {
           history.checkCardinality(hcard.mapKey(), knownFields, count, window);
         } else {
-          require(false, answer);
+          throw wrongType(answer);
         }
       }
       case Operation.HScan scan -> {
         if (answer instanceof Answer.Page(var page)) {
           history.checkPage(scan, knownFields, page, window);
         } else {
-          require(false, answer);
+          throw wrongType(answer);
         }
       }
       case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     }
   }
 
-  private void require(boolean fits, Answer answer) {
-    if (!fits) {
-      throw new SimulationException(
-          Guarantee.ANSWERS_ARE_VALID, operation + " was answered by " + answer);
-    }
+  private SimulationException wrongType(Answer answer) {
+    return new SimulationException(
+        Guarantee.ANSWERS_ARE_VALID, operation + " was answered by " + answer);
   }
 }

@@ -165,18 +165,20 @@ public final class History {
         return;
       }
     } else {
-      Optional<StoredRecord> explained =
+      Optional<StoredRecord> matchingRecord =
           recordHistory.findMatchingRecord(seen.get(), known, isStrict(key), window);
-      if (explained.isPresent()) {
+      if (matchingRecord.isPresent()) {
         // Reads are monotonic, so the registers that were read count as acknowledged.
-        recordHistory.acknowledge(explained.get());
+        recordHistory.acknowledge(matchingRecord.get());
         return;
       }
     }
-    Guarantee broken =
+    boolean wasNeverWritten =
         seen.isPresent()
-                && !recordHistory.isRevived(seen.get())
-                && recordHistory.findMatchingRecord(seen.get(), known, false, window).isEmpty()
+            && !recordHistory.isRevived(seen.get())
+            && recordHistory.findMatchingRecord(seen.get(), known, false, window).isEmpty();
+    Guarantee broken =
+        wasNeverWritten
             ? Guarantee.ANSWERS_ARE_VALID
             : violatedGuarantee(seen.isPresent(), known, window);
     throw new SimulationException(
@@ -215,9 +217,9 @@ public final class History {
     long maxCount = 0;
     for (Bytes field : fields(map)) {
       RecordHistory recordHistory = historyOf(map.field(field));
-      Optional<StoredRecord> knownThen = known.getOrDefault(field, Optional.empty());
-      minCount += isMixed || recordHistory.mayBeDead(knownThen, window) ? 0 : 1;
-      maxCount += isMixed || recordHistory.mayBeLive(knownThen, window) ? 1 : 0;
+      Optional<StoredRecord> knownAtStart = known.getOrDefault(field, Optional.empty());
+      minCount += isMixed || recordHistory.mayBeDead(knownAtStart, window) ? 0 : 1;
+      maxCount += isMixed || recordHistory.mayBeLive(knownAtStart, window) ? 1 : 0;
     }
     if (seen < minCount || seen > maxCount) {
       throw new SimulationException(
@@ -265,7 +267,7 @@ public final class History {
       Map<Bytes, Optional<StoredRecord>> known,
       Optional<LiveRecord> seen,
       Window window) {
-    Optional<StoredRecord> knownThen = known.getOrDefault(key.field(), Optional.empty());
+    Optional<StoredRecord> knownAtStart = known.getOrDefault(key.field(), Optional.empty());
     if (isMixed) {
       if (seen.isPresent()
           && historyOf(key)
@@ -274,12 +276,12 @@ public final class History {
         throw new SimulationException(
             Guarantee.ANSWERS_ARE_VALID, "a page shows " + seen + " at " + key + ": never written");
       }
-      if (seen.isPresent() && isStrict(key) && !historyOf(key).mayBeLive(knownThen, window)) {
+      if (seen.isPresent() && isStrict(key) && !historyOf(key).mayBeLive(knownAtStart, window)) {
         throw new SimulationException(
             Guarantee.DELETED_STAYS_DELETED, "a page shows " + seen + " at " + key + ": deleted");
       }
     } else {
-      checkRead(key, knownThen, seen, window);
+      checkRead(key, knownAtStart, seen, window);
     }
   }
 }

@@ -38,7 +38,8 @@ import network.wcn.simulator.world.World;
 /**
  * Lets clients race for three keys. Two are {@link DescribedMap}s, one of which has very short
  * TTLs. The third has a counter in a field, which some clients increment by atomic updates and
- * others by compare-and-set.
+ * others by compare-and-set. Every written value is a {@link Link} of an {@link UpdateChain}, which
+ * checks the order of the updates.
  */
 public final class KeyWorkload {
   private static final Bytes COUNTER = SimulatedKeys.field(0);
@@ -54,7 +55,7 @@ public final class KeyWorkload {
   private final List<DescribedMap> maps = new ArrayList<>();
   private final Map<KeyVersion, Link> counterByVersion = new HashMap<>();
   private MapKey counterKey;
-  private UpdateChain counter = new UpdateChain();
+  private UpdateChain counterHistory = new UpdateChain();
   private int keyCount;
   private long untilNanos;
   private boolean mayFail;
@@ -103,9 +104,9 @@ public final class KeyWorkload {
         maps.set(i, new DescribedMap(newKey(), /* isShortLived= */ i > 0));
       }
     }
-    if (counter.hasUndecided()) {
+    if (counterHistory.hasUndecided()) {
       counterKey = newKey();
-      counter = new UpdateChain();
+      counterHistory = new UpdateChain();
     }
   }
 
@@ -155,13 +156,13 @@ public final class KeyWorkload {
   }
 
   private void read(SimulatedKeyClient client, DescribedMap map, Runnable then) {
-    long floor = map.chain.latest();
+    long minGeneration = map.chain.latest();
     client.load(
         map.key,
         EVERYTHING,
         draft -> {
           Description seen = map.check(draft);
-          map.chain.onRead(seen.link(), floor);
+          map.chain.onRead(seen.link(), minGeneration);
           map.onApplied(seen);
         },
         draft -> {
@@ -172,7 +173,7 @@ public final class KeyWorkload {
 
   /** A plain scan is not atomic, but must not return fields that were replaced or deleted. */
   private void scan(SimulatedKeyClient client, DescribedMap map, Runnable then) {
-    long floor = map.latestContent();
+    long minGeneration = map.minContentGeneration();
     client.client.run(
         new Operation.HScan(map.key, 3, Optional.of(Bytes.utf8("f" + random.nextInt(12)))),
         result -> {
@@ -181,9 +182,9 @@ public final class KeyWorkload {
             for (MapEntry entry : page.entries()) {
               Link seen = Link.of(Optional.of(entry.record().value()));
               require(
-                  seen.generation() >= floor,
+                  seen.generation() >= minGeneration,
                   Guarantee.DELETED_STAYS_DELETED,
-                  "a scan shows " + seen + " after " + floor);
+                  "a scan shows " + seen + " after " + minGeneration);
             }
           }
           then.run();
@@ -191,10 +192,10 @@ public final class KeyWorkload {
   }
 
   private void update(SimulatedKeyClient client, DescribedMap map, Runnable then) {
-    long choice = random.nextLong();
+    long changeSeed = random.nextLong();
     List<Description> written = new ArrayList<>();
     Consumer<KeyDraft> change =
-        draft -> written.add(map.change(draft, new SplittableRandom(choice)));
+        draft -> written.add(map.change(draft, new SplittableRandom(changeSeed)));
     Consumer<Optional<KeyDraft>> send =
         draft ->
             store(
@@ -220,8 +221,8 @@ public final class KeyWorkload {
   }
 
   private void increment(SimulatedKeyClient client, Runnable then) {
-    UpdateChain chain = counter;
-    long floor = chain.latest();
+    UpdateChain chain = counterHistory;
+    long minGeneration = chain.latest();
     List<Link> written = new ArrayList<>();
     client.load(
         counterKey,
@@ -229,7 +230,7 @@ public final class KeyWorkload {
         draft -> {
           RecordDraft field = draft.map().field(COUNTER);
           Link seen = Link.of(field.value());
-          chain.onRead(seen, floor);
+          chain.onRead(seen, minGeneration);
           KeyVersion.of(draft).ifPresent(version -> checkVersion(version, seen));
           written.add(chain.newSuccessorOf(seen));
           field.set(written.getLast().bytes(), Expiration.NEVER);
@@ -267,9 +268,9 @@ public final class KeyWorkload {
 
   private void compareAndSet(SimulatedKeyClient owner, Runnable then) {
     SimulatedClient client = owner.client;
-    UpdateChain chain = counter;
+    UpdateChain chain = counterHistory;
     RecordKey key = counterKey.field(COUNTER);
-    long floor = chain.latest();
+    long minGeneration = chain.latest();
     client.run(
         new Operation.Get(key),
         read -> {
@@ -279,7 +280,7 @@ public final class KeyWorkload {
             return;
           }
           Link seen = Link.of(found.map(LiveRecord::value));
-          chain.onRead(seen, floor);
+          chain.onRead(seen, minGeneration);
           Link next = chain.newSuccessorOf(seen);
           chain.onSent(next);
           client.run(

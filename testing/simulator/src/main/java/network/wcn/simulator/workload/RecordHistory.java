@@ -15,7 +15,13 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
-/** Remembers the writes to one record, and which of them were acknowledged or read. */
+/**
+ * Remembers the writes to one record, and which of them were acknowledged or read.
+ *
+ * <p>A write is <em>issued</em> once a client has sent it. A read's <em>floor</em> is the result of
+ * {@link #known()} when the read began. The read may return its floor merged with any issued
+ * writes.
+ */
 final class RecordHistory {
   /** How much too early a database may purge, because of its clock's error. */
   private static final long CLOCK_SKEW_SECONDS = 2;
@@ -116,7 +122,7 @@ final class RecordHistory {
   }
 
   void acknowledge(StoredRecord record) {
-    known = Optional.of(known.map(k -> merge(k, record)).orElse(record));
+    known = Optional.of(known.map(previous -> merge(previous, record)).orElse(record));
     knownStates.add(known.get());
   }
 
@@ -138,7 +144,7 @@ final class RecordHistory {
       return true;
     }
     for (StoredRecord one : issued) {
-      StoredRecord merged = floor.map(l -> merge(one, l)).orElse(one);
+      StoredRecord merged = floor.map(floorRecord -> merge(one, floorRecord)).orElse(one);
       if (wanted.test(merged)) {
         return true;
       }
@@ -178,7 +184,7 @@ final class RecordHistory {
   boolean mayExpire(
       Expiration seen, Optional<StoredRecord> floor, boolean strict, History.Window window) {
     if (!strict) {
-      return issued.stream().anyMatch(i -> i.header().expiration().equals(seen));
+      return issued.stream().anyMatch(write -> write.header().expiration().equals(seen));
     }
     return anyMergeMatches(
         floor,
@@ -208,7 +214,7 @@ final class RecordHistory {
           return Optional.of(payload);
         }
         StoredRecord both = merge(payload, onlyExpiration(expiration));
-        StoredRecord merged = floor.map(l -> merge(both, l)).orElse(both);
+        StoredRecord merged = floor.map(floorRecord -> merge(both, floorRecord)).orElse(both);
         if (window.mayMatch(merged, Optional.of(seen)::equals)) {
           return Optional.of(merged);
         }

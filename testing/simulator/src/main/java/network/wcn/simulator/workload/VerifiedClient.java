@@ -138,24 +138,24 @@ public final class VerifiedClient {
 
   private final class Attempt {
     private final Operation operation;
-    private final int number;
+    private final int attemptNumber;
     private final Consumer<Operation.Set> onWrite;
     private final Consumer<StorageResponse> onEnd;
     private final ContractView contract = view.contract();
-    private final VerifiedCoordination machine;
-    private final BitSet pending = new BitSet();
+    private final VerifiedCoordination coordination;
+    private final BitSet pendingCalls = new BitSet();
     private boolean isAnswered;
 
     Attempt(
         Operation operation,
-        int number,
+        int attemptNumber,
         Consumer<Operation.Set> onWrite,
         Consumer<StorageResponse> onEnd) {
       this.operation = operation;
-      this.number = number;
+      this.attemptNumber = attemptNumber;
       this.onWrite = onWrite;
       this.onEnd = onEnd;
-      this.machine =
+      this.coordination =
           new VerifiedCoordination(
               operation, SimulatedSignatures.OWNER, view, unixMicros() * 1_000);
     }
@@ -166,10 +166,10 @@ public final class VerifiedClient {
           && NamespaceOwner.mayShareSignature(write)
           && write.version().micros() % 2 == 0) {
         carryOut(
-            machine.begin(
+            coordination.begin(
                 SimulatedSignatures.OWNER.signTogether(List.of(write, write)).getFirst()));
       } else {
-        carryOut(machine.begin());
+        carryOut(coordination.begin());
       }
     }
 
@@ -178,11 +178,11 @@ public final class VerifiedClient {
         switch (effect) {
           case CoordinatorEffect.Ask ask -> ask(ask.call(), ask.replica(), ask.message());
           case CoordinatorEffect.WakeAfter(_, Duration delay) ->
-              world.after(delay.toNanos(), () -> carryOut(machine.onWake()));
+              world.after(delay.toNanos(), () -> carryOut(coordination.onWake()));
           case CoordinatorEffect.Answer(StorageResponse response) -> onResponse(response);
         }
       }
-      if (!isAnswered && pending.isEmpty()) {
+      if (!isAnswered && pendingCalls.isEmpty()) {
         throw new SimulationException(
             Guarantee.ANSWERS_COME_IN_TIME, operation + " waits for nothing");
       }
@@ -196,7 +196,7 @@ public final class VerifiedClient {
         onWrite.accept(write);
         liar.recordWrite(write);
       }
-      pending.set(call);
+      pendingCalls.set(call);
       int nodeOwner = SimulatedChain.listedIn(contract, slot);
       Optional<SimulatedNode> node = world.operator(nodeOwner).anyReachableNode();
       Consumer<StorageResponse> respond =
@@ -218,9 +218,9 @@ public final class VerifiedClient {
     }
 
     private void onReply(int call, ReplicaReply reply) {
-      if (pending.get(call)) {
-        pending.clear(call);
-        carryOut(machine.onReply(call, reply));
+      if (pendingCalls.get(call)) {
+        pendingCalls.clear(call);
+        carryOut(coordination.onReply(call, reply));
       }
     }
 
@@ -232,7 +232,7 @@ public final class VerifiedClient {
       isAnswered = true;
       switch (response) {
         case StorageResponse.Refused(Refusal refusal) ->
-            VerifiedRetry.pauseAfter(number, refusal, MAX_ATTEMPTS, Long.MAX_VALUE)
+            VerifiedRetry.pauseAfter(attemptNumber, refusal, MAX_ATTEMPTS, Long.MAX_VALUE)
                 .ifPresentOrElse(
                     pause -> world.after(pause.toNanos(), this::retry),
                     () -> onEnd.accept(response));
@@ -245,7 +245,7 @@ public final class VerifiedClient {
 
     private void retry() {
       refreshView();
-      new Attempt(operation, number + 1, onWrite, onEnd).begin();
+      new Attempt(operation, attemptNumber + 1, onWrite, onEnd).begin();
     }
   }
 }

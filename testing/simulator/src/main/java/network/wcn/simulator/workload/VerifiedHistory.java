@@ -34,8 +34,8 @@ import network.wcn.simulator.world.SimulatedSignatures;
  * trusts no signature.
  *
  * <p>Each key has the states that started writes may produce, and a <i>floor</i>: the newest state
- * that was acknowledged or read. An answer must show a state at or above the floor at which its
- * read began.
+ * that was acknowledged or read. An answer must show a state at or above the floor that the key had
+ * when the read began.
  */
 public final class VerifiedHistory {
   /** The maximum error of a client's clock. */
@@ -45,7 +45,7 @@ public final class VerifiedHistory {
       Comparator.comparing(State::version)
           .thenComparing(state -> state.value.isEmpty())
           .thenComparing(state -> state.value.orElse(Bytes.empty()))
-          .thenComparing(State::changed)
+          .thenComparing(State::changeVersion)
           .thenComparing(State::expiration);
 
   private static final State NOTHING =
@@ -55,9 +55,17 @@ public final class VerifiedHistory {
   private final Map<RecordKey, NavigableSet<State>> states = new TreeMap<>(RecordOrder.INSTANCE);
   private final Map<RecordKey, State> floors = new LinkedHashMap<>();
 
-  /** A state that a key may have. All values have the same length, and are unique. */
+  /**
+   * A state that a key may have. All values have the same length, and are unique.
+   *
+   * @param value empty for a deleted or absent record
+   * @param changeVersion the version of the write, or of its latest TTL change
+   */
   private record State(
-      RecordVersion version, Optional<Bytes> value, RecordVersion changed, Expiration expiration) {
+      RecordVersion version,
+      Optional<Bytes> value,
+      RecordVersion changeVersion,
+      Expiration expiration) {
     boolean isLive(long unixSeconds) {
       return value.isPresent() && !expiration.isPast(unixSeconds);
     }
@@ -82,10 +90,10 @@ public final class VerifiedHistory {
    */
   private static void addMerges(NavigableSet<State> states) {
     for (State change :
-        states.stream().filter(each -> each.changed.isAfter(each.version)).toList()) {
+        states.stream().filter(each -> each.changeVersion.isAfter(each.version)).toList()) {
       for (State kept : List.copyOf(states.tailSet(change, false))) {
-        if (kept.value.isPresent() && change.changed.isAfter(kept.changed)) {
-          states.add(new State(kept.version, kept.value, change.changed, change.expiration));
+        if (kept.value.isPresent() && change.changeVersion.isAfter(kept.changeVersion)) {
+          states.add(new State(kept.version, kept.value, change.changeVersion, change.expiration));
         }
       }
     }
@@ -143,14 +151,18 @@ public final class VerifiedHistory {
      * has read.
      */
     void onSent(Operation.Set write) {
-      if (operation instanceof Operation.SetExp(var key, var expiration, var changed)) {
+      if (operation instanceof Operation.SetExp(var key, var expiration, var changeVersion)) {
         SignedRecord.verify(key, write.version(), write.value(), SimulatedSignatures.SCHEME)
             .map(SignedRecord::content)
-            .filter(sent -> sent.changed().equals(changed) && sent.expiration().equals(expiration))
+            .filter(sent ->
+                sent.changed().equals(changeVersion) && sent.expiration().equals(expiration))
             .ifPresent(sent -> {
               State read =
-                  findOrFail(key, "a change", s -> mayBeLive(s) && s.value.equals(sent.value()));
-              write(key, new State(read.version, read.value, changed, expiration));
+                  findOrFail(
+                      key,
+                      "a change",
+                      state -> mayBeLive(state) && state.value.equals(sent.value()));
+              write(key, new State(read.version, read.value, changeVersion, expiration));
             });
       }
     }
@@ -164,7 +176,9 @@ public final class VerifiedHistory {
             checkRecord(recordKey(), Optional.empty());
         case Answer.Expires(var expiration) ->
             checkAndRaiseFloor(
-                recordKey(), answer, s -> mayBeLive(s) && s.expiration.equals(expiration.get()));
+                recordKey(),
+                answer,
+                state -> mayBeLive(state) && state.expiration.equals(expiration.get()));
         case Answer.Cardinality(long count) -> checkCount(count);
         case Answer.Page(MapPage page) -> checkPage((Operation.HScan) operation, page);
         case Answer.Decided _, Answer.Keys _, Answer.Batch _, Answer.Snapshot _ ->
@@ -185,7 +199,9 @@ public final class VerifiedHistory {
         raiseFloor(write.recordKey(), written.get());
       } else {
         checkAndRaiseFloor(
-            write.recordKey(), "done", s -> mayBeDead(s) || !write.version().isAfter(s.changed));
+            write.recordKey(),
+            "done",
+            state -> mayBeDead(state) || !write.version().isAfter(state.changeVersion));
       }
     }
 
@@ -197,7 +213,7 @@ public final class VerifiedHistory {
     private boolean isReadAs(State state, LiveRecord live) {
       return mayBeLive(state)
           && state.value.equals(Optional.of(live.value()))
-          && state.changed.equals(live.version())
+          && state.changeVersion.equals(live.version())
           && state.expiration.equals(live.expiration());
     }
 

@@ -25,7 +25,13 @@ import network.wcn.simulator.world.World;
 /** Simulates clients that make random operations, one at a time each, and checks every answer. */
 public final class Workload {
 
-  private static final int OPERATION_KINDS = 12;
+  private static final int READ_KINDS = 6;
+
+  private static final List<WriteKind> WRITE_KINDS = List.of(WriteKind.values());
+
+  /** The reads, then the writes to a single record, then the writes to a field. */
+  private static final int OPERATION_KINDS = READ_KINDS + 2 * WRITE_KINDS.size();
+
   private static final long MICROS_PER_SECOND = 1_000_000;
   private static final long LEEWAY_NANOS = World.MILLI;
 
@@ -50,7 +56,13 @@ public final class Workload {
   private long answered;
   private long failed;
 
-  /** One operation that a client waits for. */
+  private enum WriteKind {
+    SET,
+    DELETE,
+    CHANGE_TTL
+  }
+
+  /** One operation that a client waits for. Compared by identity. */
   private record PendingOperation(long startedNanos, Operation operation) {
     @Override
     public boolean equals(Object other) {
@@ -119,19 +131,22 @@ public final class Workload {
     Bytes key = SimulatedKeys.key(keyNumber);
     Bytes field = SimulatedKeys.field(random.nextInt(settings.fields()));
     int choice = random.nextInt(OPERATION_KINDS);
-    if (choice < 6) {
+    if (choice < READ_KINDS) {
       return randomRead(choice, key, field);
     }
+    int writeChoice = choice - READ_KINDS;
+    boolean isSingleRecord = writeChoice < WRITE_KINDS.size();
+    WriteKind kind = WRITE_KINDS.get(writeChoice % WRITE_KINDS.size());
     boolean onlyValues = history.isStrictInMixedNetwork(key);
     if (onlyValues) {
-      choice = choice < 9 ? 6 : 9;
+      kind = WriteKind.SET;
     }
     boolean noTtlChanges = history.isDeletedInMixedNetwork(key);
-    if (noTtlChanges && choice % 3 == 2) {
-      choice--; // A delete in place of a change of the expiration.
+    if (noTtlChanges && kind == WriteKind.CHANGE_TTL) {
+      kind = WriteKind.DELETE;
     }
     RecordKey record =
-        choice < 9
+        isSingleRecord
             ? new RecordKey.Single(SimulatedKeys.NAMESPACE, key)
             : new RecordKey.Field(SimulatedKeys.NAMESPACE, key, field);
     RecordVersion version = client.nextVersion(record);
@@ -155,19 +170,25 @@ public final class Workload {
             ? Expiration.NEVER
             : new Expiration(client.unixMicros() / MICROS_PER_SECOND + ttlSeconds);
     Bytes value = Bytes.utf8("value " + valueCount++);
-    return switch (choice % 3) {
-      case 0 -> new Operation.Set(record, value, expiration, version);
-      case 1 -> new Operation.Del(record, version);
-      default -> new Operation.SetExp(record, expiration, version);
+    return switch (kind) {
+      case SET -> new Operation.Set(record, value, expiration, version);
+      case DELETE -> new Operation.Del(record, version);
+      case CHANGE_TTL -> new Operation.SetExp(record, expiration, version);
     };
   }
 
   private long randomTtlSeconds(boolean longOnly) {
-    return switch (longOnly ? 3 : random.nextInt(4)) {
-      case 0 -> random.nextInt(1, 4);
-      case 1 -> random.nextInt(60, 40_000);
-      default -> random.nextInt(10, 29) * 86_400L;
-    };
+    return longOnly
+        ? randomLongTtlSeconds()
+        : switch (random.nextInt(4)) {
+          case 0 -> random.nextInt(1, 4);
+          case 1 -> random.nextInt(60, 40_000);
+          default -> randomLongTtlSeconds();
+        };
+  }
+
+  private long randomLongTtlSeconds() {
+    return random.nextInt(10, 29) * 86_400L;
   }
 
   private Operation randomRead(int choice, Bytes key, Bytes field) {

@@ -49,7 +49,8 @@ public record Geography(List<Labels> labels) {
     for (int slot : slots) {
       members.add(new Placement.Member(slot, labels.get(slot), random.nextInt(50, 200)));
     }
-    return new Placement(usesFiveReplicas ? 5 : slots.size() == 1 ? 1 : 3, members);
+    int smallReplicaCount = slots.size() == 1 ? 1 : 3;
+    return new Placement(usesFiveReplicas ? 5 : smallReplicaCount, members);
   }
 
   /**

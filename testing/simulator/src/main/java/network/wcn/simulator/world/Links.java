@@ -15,6 +15,8 @@ public final class Links {
   /** The endpoint that all clients share. */
   public static final int CLIENTS = -1;
 
+  private static final int SLOW_MESSAGE_PERCENT = 3;
+
   private final EventQueue queue;
   private final SplittableRandom random;
   private final int duplicatePercent;
@@ -91,12 +93,12 @@ public final class Links {
     }
     int copies = random.nextInt(100) < duplicatePercent ? 2 : 1;
     for (int copy = 0; copy < copies; copy++) {
-      boolean slow = random.nextInt(100) < 3;
+      boolean slow = random.nextInt(100) < SLOW_MESSAGE_PERCENT;
       queue.after(slow ? randomNanos(10_000, 1_500_000) : randomNanos(50, 8_000), delivery);
     }
   }
 
-  private long randomNanos(int from, int to) {
-    return random.nextLong(from, to) * 1_000L;
+  private long randomNanos(int fromMicros, int toMicros) {
+    return random.nextLong(fromMicros, toMicros) * 1_000L;
   }
 }

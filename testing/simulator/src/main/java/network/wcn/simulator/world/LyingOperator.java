@@ -61,6 +61,7 @@ public final class LyingOperator {
   LyingOperator(World world, SplittableRandom random) {
     this.world = world;
     this.random = random;
+    // The liar is usually one of the five initial members.
     this.slot = random.nextInt(random.nextInt(4) == 0 ? world.settings.operators() : 5);
     this.favouriteLie = pickRandom(List.of(Lie.values()));
   }
@@ -103,12 +104,13 @@ public final class LyingOperator {
           case Operation.HScan scan -> StorageResponse.of(new Answer.Page(page(scan, lie)));
           case Operation.Get get ->
               StorageResponse.of(
-                  new Answer.Found(claimedRecord(get.recordKey(), lie).map(LyingOperator::asRead)));
+                  new Answer.Found(
+                      claimedRecord(get.recordKey(), lie).map(LyingOperator::toLiveRecord)));
           default -> SignatureCheck.STORED;
         });
   }
 
-  private static LiveRecord asRead(Operation.Set write) {
+  private static LiveRecord toLiveRecord(Operation.Set write) {
     return new LiveRecord(write.value(), write.expiration(), write.version());
   }
 
@@ -125,7 +127,7 @@ public final class LyingOperator {
           && entries.size() < size
           && (ignoresCursor || scan.cursor().stream().allMatch(after -> follows(field, after)))) {
         claimedRecord(key, random.nextInt(4) == 0 ? Lie.HIDE : lie)
-            .ifPresent(write -> entries.add(new MapEntry(field.field(), asRead(write))));
+            .ifPresent(write -> entries.add(new MapEntry(field.field(), toLiveRecord(write))));
       }
     }
     return new MapPage(entries, random.nextInt(3) == 0);
@@ -149,24 +151,30 @@ public final class LyingOperator {
     };
   }
 
-  /** Returns a record for the key of {@code real} that its owner has not signed. */
-  private Operation.Set forge(Operation.Set real) {
-    RecordKey key = real.recordKey();
+  /** Returns a record for the key of {@code genuine} that its owner has not signed. */
+  private Operation.Set forge(Operation.Set genuine) {
+    RecordKey key = genuine.recordKey();
     Operation.Set selfSigned =
         SimulatedSignatures.LIAR
-            .sign(new Operation.Set(key, Bytes.utf8("forged"), real.expiration(), winningVersion()))
+            .sign(
+                new Operation.Set(
+                    key, Bytes.utf8("forged"), genuine.expiration(), winningVersion()))
             .toWrite();
     return switch (random.nextInt(4)) {
       case 0 -> selfSigned;
-      case 1 -> new Operation.Set(key, real.value(), selfSigned.expiration(), selfSigned.version());
+      // A genuine value under a newer version.
+      case 1 ->
+          new Operation.Set(key, genuine.value(), selfSigned.expiration(), selfSigned.version());
+      // The latest genuine record of a random key.
       case 2 -> {
         Operation.Set other = pickRandom(List.copyOf(seenWrites.values())).getLast();
         yield new Operation.Set(key, other.value(), other.expiration(), other.version());
       }
+      // A genuine record with one bit flipped.
       default -> {
-        byte[] changed = real.value().toArray();
+        byte[] changed = genuine.value().toArray();
         changed[random.nextInt(changed.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
-        yield new Operation.Set(key, Bytes.wrap(changed), real.expiration(), real.version());
+        yield new Operation.Set(key, Bytes.wrap(changed), genuine.expiration(), genuine.version());
       }
     };
   }
@@ -216,15 +224,16 @@ public final class LyingOperator {
     if (seenWrites.isEmpty()) {
       return;
     }
-    Operation.Set real = pickRandom(pickRandom(List.copyOf(seenWrites.values())));
+    Operation.Set genuine = pickRandom(pickRandom(List.copyOf(seenWrites.values())));
     Expiration past = new Expiration(world.clocks.unixSeconds());
     Operation.Write write =
         switch (random.nextInt(5)) {
-          case 0 -> real;
-          case 1 -> forge(real);
-          case 2 -> new Operation.Del(real.recordKey(), winningVersion());
-          case 3 -> new Operation.SetExp(real.recordKey(), past, winningVersion());
-          default -> new Operation.Set(real.recordKey(), real.value(), past, real.version());
+          case 0 -> genuine;
+          case 1 -> forge(genuine);
+          case 2 -> new Operation.Del(genuine.recordKey(), winningVersion());
+          case 3 -> new Operation.SetExp(genuine.recordKey(), past, winningVersion());
+          default ->
+              new Operation.Set(genuine.recordKey(), genuine.value(), past, genuine.version());
         };
     for (SimulatedOperator operator : world.operators) {
       SimulatedNode node = operator.nodes.getFirst();
@@ -247,18 +256,18 @@ public final class LyingOperator {
    * nodes.
    */
   public ContractView view() {
-    ContractView real = world.chain.view();
-    Bytes ownNodes = real.operatorSlots().get(slot).orElseThrow().data();
+    ContractView genuine = world.chain.view();
+    Bytes ownNodes = genuine.operatorSlots().get(slot).orElseThrow().data();
     return new ContractView(
-        real.owner(),
-        real.settings(),
-        real.operatorSlots().stream()
+        genuine.owner(),
+        genuine.settings(),
+        genuine.operatorSlots().stream()
             .map(entry -> entry.map(operator -> new OperatorEntry(operator.id(), ownNodes)))
             .toList(),
-        real.keyspaces(),
-        real.keyspaceVersion(),
-        real.migration(),
-        real.maintenance(),
-        real.version().add(BigInteger.ONE));
+        genuine.keyspaces(),
+        genuine.keyspaceVersion(),
+        genuine.migration(),
+        genuine.maintenance(),
+        genuine.version().add(BigInteger.ONE));
   }
 }

@@ -61,6 +61,7 @@ public record Scenario(
             ? ReadKind.values()[random.nextInt(ReadKind.values().length)]
             : ReadKind.RECORDS;
     int maxHours = settings.maxPauseHours();
+    // The first and the last pause are each skipped in half of the runs.
     List<Integer> pauseHours =
         List.of(
             random.nextInt(2) * random.nextInt(maxHours),
@@ -71,6 +72,10 @@ public record Scenario(
     boolean losesData = ofReference.isEmpty() && random.nextInt(3) == 0;
     // Databases of the reference decide by their own clocks what has expired.
     boolean hasWrongClocks = random.nextInt(100) < settings.rarePercent() && ofReference.isEmpty();
+    int propagationSeconds = random.nextInt(100) < settings.rarePercent() ? 12 : 1;
+    boolean replacesMost = random.nextInt(100) < settings.rarePercent();
+    boolean breaksDisks = random.nextInt(100) < settings.rarePercent() && ofReference.isEmpty();
+    boolean hasRegions = random.nextInt(100) < settings.placedPercent() && ofReference.isEmpty();
     return new Scenario(
         Set.copyOf(ofReference),
         way,
@@ -78,12 +83,10 @@ public record Scenario(
         hasClientWithFastClock,
         losesData,
         hasWrongClocks,
-        random.nextInt(100) < settings.rarePercent() ? 12 : 1,
-        random.nextInt(100) < settings.rarePercent(),
-        random.nextInt(100) < settings.rarePercent() && ofReference.isEmpty(),
-        random.nextInt(100) < settings.placedPercent() && ofReference.isEmpty()
-            ? Optional.of(Geography.draw(random, settings.operators()))
-            : Optional.empty());
+        propagationSeconds,
+        replacesMost,
+        breaksDisks,
+        hasRegions ? Optional.of(Geography.draw(random, settings.operators())) : Optional.empty());
   }
 
   /** Returns this scenario without replicas of the reference, and without wrong clocks. */

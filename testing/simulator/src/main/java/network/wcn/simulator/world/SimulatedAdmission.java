@@ -29,7 +29,7 @@ final class SimulatedAdmission {
   private final SimulatedNode node;
   private final Map<OperationCost, AdmissionQueue<Object, Call>> queues =
       new EnumMap<>(OperationCost.class);
-  private boolean isCheckDue;
+  private boolean isCheckScheduled;
   private boolean isClosed;
 
   private record Call(Object connection, Verdict verdict, Consumer<StorageResponse> answer) {}
@@ -101,14 +101,14 @@ final class SimulatedAdmission {
   }
 
   private void scheduleCheckIfNeeded() {
-    if (!isCheckDue && waitingCount() > 0) {
-      isCheckDue = true;
+    if (!isCheckScheduled && waitingCount() > 0) {
+      isCheckScheduled = true;
       world.after(CHECK_INTERVAL_NANOS, this::decideOverdueCalls);
     }
   }
 
   private void decideOverdueCalls() {
-    isCheckDue = false;
+    isCheckScheduled = false;
     if (!isClosed) {
       for (AdmissionQueue<Object, Call> queue : queues.values()) {
         queue.takeOverdue(world.nowNanos()).forEach(overdue -> carryOut(queue, overdue));

@@ -55,14 +55,17 @@ public final class SimulatedChain {
   static final PeerId CLIENT = peer(0, 100);
 
   private static final long MAX_EVENT_DELAY_NANOS = 900 * World.MILLI;
-  private static final long TOO_LATE_NANOS = 12 * World.SECOND;
+  private static final long LATE_EVENT_DELAY_NANOS = 12 * World.SECOND;
   private static final int INITIAL_OPERATORS = 5;
 
   private final World world;
   private final SplittableRandom random;
   private final Map<Layout, Keyspace> keyspaces = new HashMap<>();
 
-  /** The placements of all settings that the contract ever had; settings hold an index. */
+  /**
+   * The placements of all settings that the contract ever had. The settings store an index into
+   * this list.
+   */
   private final List<Map<Integer, Placement>> placements = new ArrayList<>(List.of(Map.of()));
 
   /** For each slot whose node list was changed, the operator whose nodes it lists. */
@@ -89,14 +92,14 @@ public final class SimulatedChain {
       ContractCall add = new ContractCall.AddNodeOperator(entry(slot));
       this.ledger = requireChanged(ledger.apply(OWNER, add, world.clocks.unixSeconds()));
     }
-    world.scenario.geography().ifPresent(this::beginWithAnyLayout);
+    world.scenario.geography().ifPresent(this::drawInitialLayout);
   }
 
   /**
    * Draws the initial layout. A contract always begins with the uniform layout (strategy 0), so a
    * placement needs a migration, which is completed here before any node starts.
    */
-  private void beginWithAnyLayout(Geography geography) {
+  private void drawInitialLayout(Geography geography) {
     Layout layout = geography.drawLayout(random, view().newestKeyspace().operators().slots());
     if (layout instanceof Placement) {
       long now = world.clocks.unixSeconds();
@@ -130,8 +133,8 @@ public final class SimulatedChain {
         new ContractCall.StartMigration(proposal.keyspace()));
   }
 
-  private PlainData dataReader() {
-    return new PlainData(
+  private SimplifiedDataReader dataReader() {
+    return new SimplifiedDataReader(
         world.scenario.propagationSeconds(),
         placements,
         world.liar.isPresent(),
@@ -220,10 +223,11 @@ public final class SimulatedChain {
         unsafeHistory.add(next);
       }
       ledger = next;
+      // Half of the draws match no slot, so that no operator gets the event late.
       int lateSlot = random.nextInt(2 * world.operators.size());
       for (SimulatedNode node : world.nodes()) {
         long delay =
-            node.slot == lateSlot ? TOO_LATE_NANOS : random.nextLong(MAX_EVENT_DELAY_NANOS);
+            node.slot == lateSlot ? LATE_EVENT_DELAY_NANOS : random.nextLong(MAX_EVENT_DELAY_NANOS);
         Optional<ContractEvent> received =
             random.nextInt(5) == 0 ? Optional.empty() : Optional.of(event);
         world.after(delay, () -> node.onContractEvent(received));
@@ -251,7 +255,7 @@ public final class SimulatedChain {
   }
 
   /** Decodes this chain's simplified data: one byte for each operator, and one for the settings. */
-  private record PlainData(
+  private record SimplifiedDataReader(
       int propagationSeconds,
       List<Map<Integer, Placement>> placements,
       boolean allowsVerifiedNamespaces,

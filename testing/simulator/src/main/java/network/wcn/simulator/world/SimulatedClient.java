@@ -162,18 +162,18 @@ public final class SimulatedClient {
           () ->
               node.admission()
                   .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, answer));
-      watch(attempt, node, sentNanos);
+      watchForCrash(attempt, node, sentNanos);
     }
 
     /** Notices when the connection breaks because the node crashed. */
-    private void watch(int attempt, SimulatedNode node, long sentNanos) {
+    private void watchForCrash(int attempt, SimulatedNode node, long sentNanos) {
       world.after(
           World.DETECTION_NANOS,
           () -> {
             if (!node.isUpSince(sentNanos)) {
               failed(attempt, new AttemptFailure.Broken("the node went down"));
             } else if (!call.isSettled()) {
-              watch(attempt, node, sentNanos);
+              watchForCrash(attempt, node, sentNanos);
             }
           });
     }

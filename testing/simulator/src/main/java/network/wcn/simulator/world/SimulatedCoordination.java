@@ -33,6 +33,8 @@ final class SimulatedCoordination {
   }
 
   /**
+   * Prepares the run.
+   *
    * @param isAlive false once the process has crashed; nothing happens from then on
    */
   SimulatedCoordination(

@@ -63,7 +63,7 @@ public final class SimulatedDatabase {
 
   /**
    * Larger pages for atomic keys. With small pages, an atomic read of the largest map would time
-   * out. In production, it needs only a few pages.
+   * out. In production, such a read needs only a few pages.
    */
   private static final PageLimits ATOMIC_KEY_PAGES = new PageLimits(48, 1 << 16);
 
@@ -71,6 +71,8 @@ public final class SimulatedDatabase {
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
 
   private static final long SWEEP_DELAY_NANOS = 10 * World.SECOND;
+
+  private static final long MAX_SWEEP_DELAY_NANOS = 600 * World.SECOND;
 
   private final World world;
   public boolean runsReference;
@@ -89,11 +91,11 @@ public final class SimulatedDatabase {
   private ReferenceOrigin origin = ReferenceOrigin.NONE;
   private DirectoryIdentity identity;
   private DatabaseInstance instance;
-  private boolean up = true;
+  private boolean isUp = true;
   private long downSinceNanos;
   private long copiedAtNanos = Long.MIN_VALUE;
   private long latestWriteSeconds;
-  private boolean slow;
+  private boolean hasSlowSyncs;
 
   /** Counts crashes, so that a sync that was scheduled before a crash does not run. */
   private int incarnation;
@@ -183,6 +185,7 @@ public final class SimulatedDatabase {
     transferRecord = Optional.empty();
   }
 
+  /** Returns a copy of the database's directory, as a disk snapshot would. */
   public SimulatedDirectory snapshot() {
     return new SimulatedDirectory(export(_ -> true), replica, transferRecord, identity);
   }
@@ -214,17 +217,17 @@ public final class SimulatedDatabase {
   }
 
   public boolean isUp() {
-    return up;
+    return isUp;
   }
 
   /** Returns whether the operator's nodes have noticed that this database is down. */
   boolean isKnownDown() {
-    return !up && world.nowNanos() - downSinceNanos > World.DETECTION_NANOS;
+    return !isUp && world.nowNanos() - downSinceNanos > World.DETECTION_NANOS;
   }
 
   public void crash() {
     GcCutoff _ = gc.tick();
-    up = false;
+    isUp = false;
     downSinceNanos = world.nowNanos();
     incarnation++;
     store.crash();
@@ -233,14 +236,14 @@ public final class SimulatedDatabase {
   }
 
   public void restart() {
-    if (!up && !runsReference) {
+    if (!isUp && !runsReference) {
 
       gc.restart();
       world.wakeRepairs();
       instance = new DatabaseInstance(world.nextRunId(), identity, new IdentityFile());
       updateOwnershipStatus();
     }
-    up = true;
+    isUp = true;
   }
 
   /** Records that data is copied from other operators, which may have purged more tombstones. */
@@ -269,7 +272,7 @@ public final class SimulatedDatabase {
 
   /** Sets whether syncs take up to seconds instead of milliseconds. */
   public void setSlow(boolean isSlow) {
-    slow = isSlow;
+    hasSlowSyncs = isSlow;
   }
 
   /** Lets other files fill the disk completely, or removes them. */
@@ -341,11 +344,14 @@ public final class SimulatedDatabase {
     return result.response();
   }
 
-  /** Sweeps all listed maps, and tries again later if this database is off or its disk is full. */
+  /**
+   * Runs each pending {@link MapSweep}, and retries later if this database is down or its disk is
+   * full.
+   */
   private void sweep() {
-    if (!MapSweep.listedIn(store).stream().allMatch(sweep -> up && sweepToEnd(sweep))) {
+    if (!MapSweep.listedIn(store).stream().allMatch(sweep -> isUp && sweepToEnd(sweep))) {
       world.after(
-          Math.max(SWEEP_DELAY_NANOS, Math.min(world.remainingIdleNanos(), 600 * World.SECOND)),
+          Math.max(SWEEP_DELAY_NANOS, Math.min(world.remainingIdleNanos(), MAX_SWEEP_DELAY_NANOS)),
           this::sweep);
     }
   }
@@ -391,11 +397,11 @@ public final class SimulatedDatabase {
 
   private void afterSync(Runnable then) {
     waitingForSync.add(then);
-    int scheduledIn = incarnation;
+    int incarnationAtStart = incarnation;
     world.after(
-        slow ? world.randomNanos(100_000, 4_000_000) : world.randomNanos(200, 3_000),
+        hasSlowSyncs ? world.randomNanos(100_000, 4_000_000) : world.randomNanos(200, 3_000),
         () -> {
-          if (scheduledIn == incarnation) {
+          if (incarnationAtStart == incarnation) {
             sync();
           }
         });

@@ -61,7 +61,10 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
     return routes.operator(slot);
   }
 
-  /** Returns {@code operation}, ready to begin; nothing if it is left to a coordinator. */
+  /**
+   * Returns the client's own coordination of {@code operation}, or empty if a node has to
+   * coordinate it.
+   */
   Optional<SimulatedCoordination> plan(Operation operation, Consumer<StorageResponse> answer) {
     refreshViewAndTime();
     if (world.readsAskAll() && operation instanceof Operation.MapRead) {

@@ -25,39 +25,45 @@ import network.wcn.domain.replication.StorageResponse;
  * and client operations come between steps.
  */
 final class SimulatedFullRepair {
-  private static final Duration STEP = Duration.ofMillis(100);
-  private static final long MAX_IDLE_NANOS = 2 * 3_600 * World.SECOND;
+  private static final Duration STEP_DURATION = Duration.ofMillis(100);
+  private static final long MAX_CHECK_IN_INTERVAL_NANOS = 2 * 3_600 * World.SECOND;
 
   private final World world;
   private final int slot;
   private SimulatedNode node;
   private Optional<RepairDriver> driver = Optional.empty();
   private long driverStartNanos;
-  private long wokenNanos;
-  private long checkIns;
+  private long lastWakeNanos;
+
+  /** The time by which the database measures leases. Each check-in counts as one second. */
+  private long leaseClock;
+
   private boolean isWorking;
 
   SimulatedFullRepair(World world, int slot) {
     this.world = world;
     this.slot = slot;
     this.node = world.operator(slot).nodes.getFirst();
-    this.wokenNanos = -World.SECOND;
+    this.lastWakeNanos = -World.SECOND;
   }
 
   /** Resets the check-in interval to a second. While nothing happens, the interval grows. */
   void wake() {
-    if (world.nowNanos() - wokenNanos >= World.SECOND) {
-      wokenNanos = world.nowNanos();
-      checkInLater(wokenNanos);
+    if (world.nowNanos() - lastWakeNanos >= World.SECOND) {
+      lastWakeNanos = world.nowNanos();
+      checkInLater(lastWakeNanos);
     }
   }
 
   private void checkInLater(long wakeNanos) {
+    // Slightly less than a second, and different for each operator.
+    long minIntervalNanos = World.SECOND - slot - 1;
+    long quietNanos = world.nowNanos() - wakeNanos;
     world.after(
-        Math.clamp((world.nowNanos() - wakeNanos) / 3, World.SECOND - slot - 1, MAX_IDLE_NANOS),
+        Math.clamp(quietNanos / 3, minIntervalNanos, MAX_CHECK_IN_INTERVAL_NANOS),
         () -> {
-          if (wakeNanos == wokenNanos) {
-            checkIns++;
+          if (wakeNanos == lastWakeNanos) {
+            leaseClock++;
             servingNode(slot).ifPresent(this::checkIn);
             checkInLater(wakeNanos);
           }
@@ -65,12 +71,15 @@ final class SimulatedFullRepair {
   }
 
   private void checkIn(SimulatedNode servingNode) {
-    if (!node.isUpSince(driverStartNanos)
-        || !node.mayUseDatabase()
-        || driver.filter(known -> known.neighbours().areCurrent(node.view(), slot)).isEmpty()) {
+    boolean needsNewDriver =
+        !node.isUpSince(driverStartNanos)
+            || !node.mayUseDatabase()
+            || driver.filter(known -> known.neighbours().areCurrent(node.view(), slot)).isEmpty();
+    if (needsNewDriver) {
       node = servingNode;
       driverStartNanos = world.nowNanos();
-      checkIns += DatabaseGc.LEASE_SECONDS;
+      // Let the lease of the previous driver expire.
+      leaseClock += DatabaseGc.LEASE_SECONDS;
       driver =
           Optional.of(
               new RepairDriver(
@@ -109,8 +118,9 @@ final class SimulatedFullRepair {
     if (isWorking) {
       RepairSession running = session.orElseThrow();
       RepairSession.Step step = finishStep(running, running.step(now));
-      Duration pause = current.onStep(running, step, STEP, now, world.nowNanos());
-      Runnable scheduleNext = () -> world.after(STEP.plus(pause).toNanos(), this::runNextStep);
+      Duration pause = current.onStep(running, step, STEP_DURATION, now, world.nowNanos());
+      Runnable scheduleNext =
+          () -> world.after(STEP_DURATION.plus(pause).toNanos(), this::runNextStep);
       if (step instanceof RepairSession.Step.Voting(var reads)) {
         vote(running, reads, scheduleNext);
       } else {
@@ -162,7 +172,7 @@ final class SimulatedFullRepair {
       return new RepairReply.Failed("it cannot be reached");
     }
     if (other == slot) {
-      return node.database().gc.serve(request, checkIns);
+      return node.database().gc.serve(request, leaseClock);
     }
     SimulatedNode peerNode = servingNode(other).orElseThrow();
     return RepairRights.refusal(
@@ -174,6 +184,6 @@ final class SimulatedFullRepair {
             _ -> true,
             peerNode.clock.unixSeconds())
         .<RepairReply>map(RepairReply.Failed::new)
-        .orElseGet(() -> peerNode.database().gc.serve(request, checkIns));
+        .orElseGet(() -> peerNode.database().gc.serve(request, leaseClock));
   }
 }

@@ -21,7 +21,10 @@ import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 
-/** Runs functions on drafts of keys as the Java client does, one attempt at a time. */
+/**
+ * Simulates the atomic key updates of the Java client: reads a key, runs an update function on a
+ * {@link KeyDraft}, and sends the changes. It does not retry after a conflict.
+ */
 public final class SimulatedKeyClient {
   /** Limits the rereads of a map that keeps expiring while it is read. */
   private static final int MAX_READS = 8;
@@ -83,11 +86,11 @@ public final class SimulatedKeyClient {
       runAll(
           LegacyTtl.readOf(key).parts(),
           List.of(),
-          notes ->
+          legacyTtlAnswers ->
               read(
                   key,
                   wanted,
-                  loadedKey -> whenRead.accept(loadedKey.with(LegacyTtl.of(notes))),
+                  loadedKey -> whenRead.accept(loadedKey.with(LegacyTtl.of(legacyTtlAnswers))),
                   whenFailed),
           whenFailed);
     } else {
@@ -110,18 +113,18 @@ public final class SimulatedKeyClient {
 
   private void runAll(
       List<? extends Operation> operations,
-      List<Answer> earlier,
+      List<Answer> answersSoFar,
       Consumer<List<Answer>> then,
       Runnable whenFailed) {
-    if (earlier.size() == operations.size()) {
-      then.accept(earlier);
+    if (answersSoFar.size() == operations.size()) {
+      then.accept(answersSoFar);
       return;
     }
     client.run(
-        operations.get(earlier.size()),
+        operations.get(answersSoFar.size()),
         result -> {
           if (result instanceof ClientResult.Answered(Answer answer)) {
-            List<Answer> answers = Stream.concat(earlier.stream(), Stream.of(answer)).toList();
+            List<Answer> answers = Stream.concat(answersSoFar.stream(), Stream.of(answer)).toList();
             runAll(operations, answers, then, whenFailed);
           } else {
             whenFailed.run();
@@ -166,10 +169,10 @@ public final class SimulatedKeyClient {
             return;
           }
           remember(key, result.after());
-          RecordKey note = LegacyTtl.noteOf(key);
+          RecordKey legacyTtlKey = LegacyTtl.noteOf(key);
           if (result.replacesLegacyTtl()) {
             client.run(
-                new Operation.Del(note, client.nextVersion(note)),
+                new Operation.Del(legacyTtlKey, client.nextVersion(legacyTtlKey)),
                 _ -> then.accept(Answer.Decided.Outcome.APPLIED));
           } else {
             then.accept(Answer.Decided.Outcome.APPLIED);

@@ -51,14 +51,17 @@ final class SimulatedMigrations {
   private final SplittableRandom random;
   private MigrationDriver driver;
   private Optional<FirstWrites> firstWrites = Optional.empty();
-  private int incarnation;
-  private int latestPoll;
 
-  /** {@code number} is the node's index within its operator. */
-  SimulatedMigrations(World world, SimulatedNode node, int number) {
+  /** Counts restarts, so that callbacks from before a restart do nothing. */
+  private int incarnation;
+
+  /** Identifies the current polling loop. Starting a new loop ends the previous one. */
+  private int latestPollId;
+
+  SimulatedMigrations(World world, SimulatedNode node, int nodeIndex) {
     this.world = world;
     this.node = node;
-    this.self = SimulatedChain.peer(node.slot, number);
+    this.self = SimulatedChain.peer(node.slot, nodeIndex);
     this.scope = SimulatedKeys.scope(world.settings);
     this.random = world.splitRandom();
     this.driver = newDriver();
@@ -78,17 +81,17 @@ final class SimulatedMigrations {
     driver = newDriver();
     driver.follow(node.view());
     incarnation++;
-    poll(++latestPoll);
+    poll(++latestPollId);
   }
 
   /** Passes a new view to the driver, and runs the driver. */
   void follow(ClusterView view) {
     driver.follow(view);
-    poll(++latestPoll);
+    poll(++latestPollId);
   }
 
   void wakeNow() {
-    poll(++latestPoll);
+    poll(++latestPollId);
   }
 
   List<Integer> awaitedOperators() {
@@ -97,14 +100,14 @@ final class SimulatedMigrations {
 
   /** Runs the driver now, and then regularly: more often during a migration. */
   private void poll(int id) {
-    if (id == latestPoll && node.isUp()) {
+    if (id == latestPollId && node.isUp()) {
       advance();
-      boolean isRunning =
+      boolean hasWork =
           node.view().migration().isPresent()
               || !node.replica().acceptsClientWrites()
               || (node.database().isUp() && !node.database().replica().hasNoMissingShards());
       long pollNanos = Math.clamp(world.remainingIdleNanos(), World.SECOND, MAX_POLL_NANOS);
-      world.after(world.stretchPause(isRunning ? pollNanos : NO_WORK_POLL_NANOS), () -> poll(id));
+      world.after(world.stretchPause(hasWork ? pollNanos : NO_WORK_POLL_NANOS), () -> poll(id));
     }
   }
 
@@ -118,11 +121,11 @@ final class SimulatedMigrations {
 
   /** Runs {@code action} after a random delay, unless this node has crashed meanwhile. */
   private void runLater(long maxMillis, Runnable action) {
-    int scheduledIn = incarnation;
+    int incarnationAtStart = incarnation;
     world.after(
         random.nextLong(1, maxMillis) * World.MILLI,
         () -> {
-          if (scheduledIn == incarnation && node.isUp()) {
+          if (incarnationAtStart == incarnation && node.isUp()) {
             action.run();
             advance();
           }
@@ -162,7 +165,7 @@ final class SimulatedMigrations {
               probe.probe(),
               probe.keyspaceVersion(),
               finding -> driver.probeSucceeded(probe, finding),
-              (why, miss) -> driver.probeFailed(probe, why, miss, node.clock.unixNanos()));
+              (reason, kind) -> driver.probeFailed(probe, reason, kind, node.clock.unixNanos()));
     }
   }
 
@@ -197,7 +200,7 @@ final class SimulatedMigrations {
           probe,
           node.view().contract().keyspaceVersion(),
           finding -> check.probeSucceeded(probe, finding),
-          (why, miss) -> check.probeFailed(probe, why, miss, node.clock.unixNanos()));
+          (reason, kind) -> check.probeFailed(probe, reason, kind, node.clock.unixNanos()));
     }
   }
 
@@ -210,7 +213,7 @@ final class SimulatedMigrations {
         100,
         () -> {
           Optional<Refusal> refusal =
-              refusal(probe.source(), probe.shards(), keyspaceVersion, false);
+              refusalOfExport(probe.source(), probe.shards(), keyspaceVersion, false);
           if (refusal.isPresent()) {
             TransferSchedule.FailureKind failureKind =
                 TransferSchedule.FailureKind.of(refusal.get());
@@ -264,7 +267,7 @@ final class SimulatedMigrations {
     private final Map<ShardCopy.Pass, RepairReply> statuses;
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
-    private boolean isStored = true;
+    private boolean hasStoredAll = true;
 
     Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
@@ -284,7 +287,7 @@ final class SimulatedMigrations {
     void next() {
       if (passes.hasNext()) {
         runLater(100, () -> read(passes.next()));
-      } else if (isStored) {
+      } else if (hasStoredAll) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"
                 .formatted(
@@ -300,19 +303,19 @@ final class SimulatedMigrations {
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
-      boolean wasSilent = ShardCopy.reads(attempt).contains(pass) && !statuses.containsKey(pass);
+      boolean lacksStatus = ShardCopy.reads(attempt).contains(pass) && !statuses.containsKey(pass);
       if (pass instanceof ShardCopy.Pass.Copy) {
         Optional<Refusal> refusal =
-            wasSilent
+            lacksStatus
                 ? Optional.of(Refusal.network("away"))
-                : refusal(
+                : refusalOfExport(
                     slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
         if (refusal.isPresent()) {
           TransferSchedule.FailureKind failureKind = TransferSchedule.FailureKind.of(refusal.get());
           driver.copyFailed(effect, slot, refusal.toString(), failureKind, node.clock.unixNanos());
           return;
         }
-      } else if (wasSilent
+      } else if (lacksStatus
           || !node.mayUseDatabase()
           || (pass instanceof ShardCopy.Pass.Vote
               && node.database().lacksAnyOf(attempt.shards()))) {
@@ -337,7 +340,7 @@ final class SimulatedMigrations {
         if (!records.isEmpty()) {
           node.database().recordCopy();
         }
-        isStored &= node.database().load(records);
+        hasStoredAll &= node.database().load(records);
         next();
       } else {
         driver.copyPostponed(effect);
@@ -363,7 +366,7 @@ final class SimulatedMigrations {
   }
 
   /** Returns the refusal of an operator to export some shards, or empty if it agrees. */
-  private Optional<Refusal> refusal(
+  private Optional<Refusal> refusalOfExport(
       int slot, ShardSet shards, long keyspaceVersion, boolean allowsIncomplete) {
     Optional<SimulatedNode> sourceNode = nodeOf(slot);
     if (sourceNode.isEmpty() || !sourceNode.get().mayUseDatabase()) {

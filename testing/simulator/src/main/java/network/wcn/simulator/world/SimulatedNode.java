@@ -57,6 +57,8 @@ public final class SimulatedNode {
   private SimulatedHints hints;
   private SimulatedDatabase database;
   private SimulatedAdmission admission;
+
+  /** Whether the node runs a release that makes ownership checks. */
   private boolean isUpgraded;
 
   /** Present while a node that was upgraded is up. */
@@ -65,24 +67,27 @@ public final class SimulatedNode {
   private Replica replica = Replica.ofStartingNode();
   private boolean isProviderStale;
   private ClusterView view;
-  private boolean up = true;
+  private boolean isUp = true;
   private boolean isChainReachable = true;
+
+  /** Counts crashes, so that callbacks from before a crash do nothing. */
   private int incarnation;
+
   private long lastStartOrCrashNanos;
-  private int reads;
+  private int readCount;
   private Optional<CaughtUpLease> lease = Optional.empty();
 
   /**
    * Starts a node.
    *
-   * @param number the node's index within its operator; the first node has the signing key, and the
-   *     others sometimes do
+   * @param nodeIndex the node's index within its operator; the first node has the signing key, and
+   *     the others sometimes do
    */
-  SimulatedNode(World world, int slot, SimulatedOperator operator, int number) {
+  SimulatedNode(World world, int slot, SimulatedOperator operator, int nodeIndex) {
     this.world = world;
     this.admission = new SimulatedAdmission(world, this);
     this.slot = slot;
-    this.peer = SimulatedChain.peer(slot, number);
+    this.peer = SimulatedChain.peer(slot, nodeIndex);
     this.database = operator.database;
     this.hints = new SimulatedHints(world);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
@@ -90,10 +95,10 @@ public final class SimulatedNode {
     ClusterViewReader reader = world.chain.reader();
     this.view = reader.read(world.chain.view()).orElseThrow();
     this.succession = new ViewSuccession(reader, view);
-    boolean hasSigningKey = number == 0 || world.splitRandom().nextInt(4) == 0;
+    boolean hasSigningKey = nodeIndex == 0 || world.splitRandom().nextInt(4) == 0;
     this.migrations =
         hasSigningKey
-            ? Optional.of(new SimulatedMigrations(world, this, number))
+            ? Optional.of(new SimulatedMigrations(world, this, nodeIndex))
             : Optional.empty();
     startReplica();
   }
@@ -101,6 +106,7 @@ public final class SimulatedNode {
   private void startReplica() {
     replica = Replica.ofStartingNode();
     if (!isUpgraded) {
+      // An earlier release uses its database without an ownership check.
       on(
           new ReplicaEvent.OwnershipAnswered(
               OwnershipCheck.readOnly(SimulatedChain.NETWORK, Optional.empty()),
@@ -144,7 +150,7 @@ public final class SimulatedNode {
   }
 
   public boolean isUp() {
-    return up;
+    return isUp;
   }
 
   public ClusterView view() {
@@ -209,8 +215,8 @@ public final class SimulatedNode {
   }
 
   public void crash() {
-    if (up) {
-      up = false;
+    if (isUp) {
+      isUp = false;
       lease = Optional.empty();
       repairs = new SimulatedRepairBudget();
       hints = new SimulatedHints(world);
@@ -225,8 +231,8 @@ public final class SimulatedNode {
   }
 
   public void restart() {
-    if (!up) {
-      up = true;
+    if (!isUp) {
+      isUp = true;
       admission = new SimulatedAdmission(world, this);
       lastStartOrCrashNanos = world.nowNanos();
       startReplica();
@@ -248,8 +254,9 @@ public final class SimulatedNode {
   }
 
   /**
-   * Returns why this node refuses a request, if it does. Only nodes with the signing key have a
-   * migration driver; the others follow their operator's first node.
+   * Returns why this node refuses a request, if it does. Only a node with a migration driver probes
+   * whether a new network may accept writes. The other nodes copy that result from their operator's
+   * first node.
    */
   private Optional<Refusal> refusal(StorageRequest request) {
     if (migrations.isEmpty()
@@ -267,12 +274,12 @@ public final class SimulatedNode {
 
   /** Returns whether this node has been up all the time since {@code nanos}. */
   boolean isUpSince(long nanos) {
-    return up && lastStartOrCrashNanos <= nanos;
+    return isUp && lastStartOrCrashNanos <= nanos;
   }
 
   /** Returns whether this node is up, or went down too recently for others to have noticed. */
   boolean appearsUpToPeers() {
-    return up || world.nowNanos() - lastStartOrCrashNanos < World.DETECTION_NANOS;
+    return isUp || world.nowNanos() - lastStartOrCrashNanos < World.DETECTION_NANOS;
   }
 
   /** Returns whether the chain answers this node. */
@@ -292,7 +299,7 @@ public final class SimulatedNode {
     if (isChainReachable) {
       return;
     }
-    if (up) {
+    if (isUp) {
       List<ContractView> peerViews =
           world.operators.stream()
               .flatMap(other -> other.nodes.stream().filter(SimulatedNode::isUp).limit(1))
@@ -315,7 +322,7 @@ public final class SimulatedNode {
 
   /** Rereads the contract after a change, unless the event is already known. */
   void onContractEvent(Optional<ContractEvent> event) {
-    if (up && isChainReachable && event.map(succession::onEvent).orElse(true)) {
+    if (isUp && isChainReachable && event.map(succession::onEvent).orElse(true)) {
       readView();
     }
   }
@@ -340,7 +347,7 @@ public final class SimulatedNode {
 
   /** Serves or refuses another node's request. */
   void serve(PeerId caller, StorageRequest request, Consumer<StorageResponse> answer) {
-    if (!up) {
+    if (!isUp) {
       return;
     }
     Optional<Refusal> refusal =
@@ -355,22 +362,23 @@ public final class SimulatedNode {
   /** Forwards a request to a replica that the calling node cannot reach. */
   private void forward(
       PeerId caller, OperatorId replica, StorageRequest request, Consumer<StorageResponse> answer) {
-    if (up) {
+    if (isUp) {
       NodeRights.slotToForwardTo(
               view, caller, replica, RequestSummary.of(request), clock.unixNanos())
           .ifPresentOrElse(
-              to -> passOn(to, request, answer),
+              replicaSlot -> sendToReplica(replicaSlot, request, answer),
               () -> answer.accept(StorageResponse.of(Refusal.noRoute())));
     }
   }
 
-  private void passOn(int to, StorageRequest request, Consumer<StorageResponse> answer) {
-    int startedIn = incarnation;
+  private void sendToReplica(
+      int replicaSlot, StorageRequest request, Consumer<StorageResponse> answer) {
+    int incarnationAtStart = incarnation;
     routes.forward(
-        to,
+        replicaSlot,
         (node, _, reply) -> node.serve(peer, request, reply),
         response -> {
-          if (isAlive(startedIn)) {
+          if (isAlive(incarnationAtStart)) {
             answer.accept(response);
           }
         });
@@ -378,7 +386,7 @@ public final class SimulatedNode {
 
   /** Serves or refuses a request of a client that coordinates its own operations. */
   public void serveDirectly(DirectRequest direct, Consumer<StorageResponse> answer) {
-    if (!up) {
+    if (!isUp) {
       return;
     }
     Consumer<DirectRefusal> refuse =
@@ -393,7 +401,7 @@ public final class SimulatedNode {
         isClockWrong(),
         clock.unixNanos())) {
       case DirectRights.Verdict.Refuse(DirectRefusal reason) -> refuse.accept(reason);
-      case DirectRights.Verdict.Serve(int to, StorageRequest request) -> {
+      case DirectRights.Verdict.Serve(int replicaSlot, StorageRequest request) -> {
         Consumer<StorageResponse> checked =
             response ->
                 DirectRights.refusalOfAnswer(request, response)
@@ -405,10 +413,10 @@ public final class SimulatedNode {
             .follow(
                 (read, whenRead) -> coordinate(read, /* hasWaited= */ false, whenRead),
                 _ -> {
-                  if (to == slot) {
+                  if (replicaSlot == slot) {
                     askDatabase(request, checked);
                   } else {
-                    passOn(to, request, checked);
+                    sendToReplica(replicaSlot, request, checked);
                   }
                 },
                 answer);
@@ -441,7 +449,7 @@ public final class SimulatedNode {
 
   /** Handles the database's reply to a check-in of this operator. */
   void onCheckIn(RepairReply reply) {
-    if (up && mayUseDatabase()) {
+    if (isUp && mayUseDatabase()) {
       hints.onCheckIn(reply, write -> askDatabase(write, _ -> {}));
     }
   }
@@ -465,7 +473,10 @@ public final class SimulatedNode {
     }
   }
 
-  /** Reads this node's own replica alone if it may, and otherwise does nothing. */
+  /**
+   * Serves a read from this node's own replica if {@link NearestRead} allows that. Otherwise {@code
+   * answer} is never called.
+   */
   public void readLocally(Operation read, Consumer<StorageResponse> answer) {
     boolean isCaughtUp =
         lease.filter(granted -> granted.isValid(view, world.nowNanos())).isPresent();
@@ -492,22 +503,23 @@ public final class SimulatedNode {
 
   private void run(
       Operation operation, Coordination coordination, Consumer<StorageResponse> answer) {
-    if (!up) {
+    if (!isUp) {
       return;
     }
-    int startedIn = incarnation;
+    int incarnationAtStart = incarnation;
     long deadlineNanos = world.nowNanos() + DEADLINE_NANOS;
     SimulatedCoordination.Caller caller =
         (replica, request, whenEnded) -> call(replica, request, deadlineNanos, whenEnded);
     SimulatedCoordination running =
-        new SimulatedCoordination(world, coordination, caller, () -> isAlive(startedIn), answer);
+        new SimulatedCoordination(
+            world, coordination, caller, () -> isAlive(incarnationAtStart), answer);
     running.begin();
     world.after(DEADLINE_NANOS, running::onDeadline);
     world.after(DEADLINE_NANOS + World.MILLI, () -> running.checkAnswered(operation));
   }
 
-  private boolean isAlive(int startedIn) {
-    return up && incarnation == startedIn;
+  private boolean isAlive(int incarnationAtStart) {
+    return isUp && incarnation == incarnationAtStart;
   }
 
   private void call(
@@ -528,7 +540,7 @@ public final class SimulatedNode {
 
   private CoordinationContext context(Operation operation) {
     return CoordinationContext.of(
-        view, operation, clock.unixNanos(), routes, () -> ++reads, repairs);
+        view, operation, clock.unixNanos(), routes, () -> ++readCount, repairs);
   }
 
   /** Fails if repairs are still running although there were no reads for a while. */

@@ -29,7 +29,7 @@ public final class SimulatedOwner {
 
   /** May start a migration within the next {@code lengthNanos}. */
   public void workFor(long lengthNanos) {
-    if (world.operators.size() > 5 && random.nextInt(3) > 0) {
+    if (world.operators.size() > Keyspace.MIN_OPERATORS && random.nextInt(3) > 0) {
       world.after(random.nextLong(lengthNanos), this::startMigration);
     }
   }
@@ -48,6 +48,7 @@ public final class SimulatedOwner {
     boolean replacesMost = world.scenario.replacesMost();
     if (random.nextBoolean() || replacesMost) {
       SlotMask members = world.chain.view().newestKeyspace().operators();
+      // Put non-members first, so that as many of them join as possible.
       slots.sort(Comparator.comparing(members::contains));
     }
     int min =

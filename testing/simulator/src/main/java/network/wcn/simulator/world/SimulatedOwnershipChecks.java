@@ -36,10 +36,10 @@ final class SimulatedOwnershipChecks {
   private final HeartbeatWitness witness = new HeartbeatWitness();
   private final NodeOwners owners = new NodeOwners();
   private final Set<Integer> respondedSlots = new HashSet<>();
-  private final Set<Integer> possiblyOutdated = new HashSet<>();
+  private final Set<Integer> possiblyOutdatedSlots = new HashSet<>();
   private OptionalLong firstRoundMillis = OptionalLong.empty();
   private boolean hasDatabaseAnswered;
-  private boolean hasWaited;
+  private boolean hasFinishedStartupWait;
 
   private Optional<OperatorId> databaseOwner = Optional.empty();
   private boolean isStopped;
@@ -116,8 +116,8 @@ final class SimulatedOwnershipChecks {
             world.nowMillis() - firstRoundMillis.getAsLong(),
             respondedSlots.size() == world.operators.size(),
             respondedSlots.stream().filter(slot -> slot != node.slot).count(),
-            !hasWaited && !possiblyOutdated.isEmpty());
-    hasWaited |= purpose != OwnershipCheck.Purpose.CHECK;
+            !hasFinishedStartupWait && !possiblyOutdatedSlots.isEmpty());
+    hasFinishedStartupWait |= purpose != OwnershipCheck.Purpose.CHECK;
     return purpose;
   }
 
@@ -170,9 +170,9 @@ final class SimulatedOwnershipChecks {
   private void onHeartbeatResponse(int slot, HeartbeatResponse response) {
     respondedSlots.add(slot);
     if (response.mayBeOutdated()) {
-      possiblyOutdated.add(slot);
+      possiblyOutdatedSlots.add(slot);
     } else {
-      possiblyOutdated.remove(slot);
+      possiblyOutdatedSlots.remove(slot);
     }
     witness.onPeerReport(
         node.view(), SimulatedChain.id(slot), response.callerHeartbeats(), world.nowMillis());

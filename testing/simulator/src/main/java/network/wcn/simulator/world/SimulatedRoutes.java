@@ -42,6 +42,8 @@ final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
   }
 
   /**
+   * Creates the routes of one caller.
+   *
    * @param self the node that calls; empty for a client
    */
   SimulatedRoutes(World world, Optional<SimulatedNode> self) {
@@ -144,23 +146,23 @@ final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
   }
 
   private void run(
-      ReplicaCall<SimulatedConnection> machine,
+      ReplicaCall<SimulatedConnection> replicaCall,
       Delivery delivery,
       Consumer<ReplicaReply> whenEnded) {
-    new Call(machine, delivery, whenEnded).carryOut(machine.begin(world.nowNanos()), null);
+    new Call(replicaCall, delivery, whenEnded).carryOut(replicaCall.begin(world.nowNanos()), null);
   }
 
   /** Runs one {@link ReplicaCall}. */
   private final class Call {
-    private final ReplicaCall<SimulatedConnection> machine;
+    private final ReplicaCall<SimulatedConnection> replicaCall;
     private final Delivery delivery;
     private final Consumer<ReplicaReply> whenEnded;
 
     Call(
-        ReplicaCall<SimulatedConnection> machine,
+        ReplicaCall<SimulatedConnection> replicaCall,
         Delivery delivery,
         Consumer<ReplicaReply> whenEnded) {
-      this.machine = machine;
+      this.replicaCall = replicaCall;
       this.delivery = delivery;
       this.whenEnded = whenEnded;
     }
@@ -187,11 +189,11 @@ final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
       Step<SimulatedConnection> next =
           switch (reply) {
             case ReplicaReply.Answered(StorageResponse response) ->
-                machine.answered(
+                replicaCall.answered(
                     new ReplicaReply.Answered(response).isRefused(Refusal.Kind.NO_ROUTE),
                     world.nowNanos());
             case ReplicaReply.Failed(ReplicaReply.Reason reason) ->
-                machine.failed(reason, world.nowNanos());
+                replicaCall.failed(reason, world.nowNanos());
           };
       carryOut(next, reply);
     }

@@ -83,12 +83,15 @@ public final class SimulatedStore implements RecordReader {
     return synced;
   }
 
-  /** Replaces each record with the result of {@code remainder}, and deletes it if that is empty. */
-  void compact(BiFunction<RecordKey, StoredRecord, Optional<StoredRecord>> remainder) {
+  /**
+   * Replaces each record with the result of {@code compactionFilter}, and deletes it if that is
+   * empty.
+   */
+  void compact(BiFunction<RecordKey, StoredRecord, Optional<StoredRecord>> compactionFilter) {
     for (RecordKey key : List.copyOf(synced.keySet())) {
       StoredRecord record = synced.get(key);
       if (record != null) {
-        put(key, remainder.apply(key, record));
+        put(key, compactionFilter.apply(key, record));
       }
     }
   }

@@ -66,7 +66,7 @@ public final class World {
   private long lastRunId;
   private long idleUntilNanos;
   private boolean readsAskAll;
-  private long wokenNanos;
+  private long lastWakeNanos;
   private Optional<Consumer<String>> log = Optional.empty();
 
   /** The kinds of simulation, each of which configures its networks differently. */
@@ -126,11 +126,10 @@ public final class World {
         kind == Kind.WITH_LIAR
             ? Optional.of(new LyingOperator(this, random.split()))
             : Optional.empty();
-    this.maxTtl =
+    boolean limitsTtl =
         kind == Kind.MIXED
-                || (kind == Kind.COMPARE_AND_SET && (scenario.isMixed() || seed % 4 == 3))
-            ? TimeToLive.MAX
-            : TimeToLive.UNLIMITED;
+            || (kind == Kind.COMPARE_AND_SET && (scenario.isMixed() || seed % 4 == 3));
+    this.maxTtl = limitsTtl ? TimeToLive.MAX : TimeToLive.UNLIMITED;
     this.endsWithMistake =
         Math.floorMod(seed, 100) < settings.mistakePercent() && !scenario.isMixed();
     this.clocks = new Clocks(queue, random.split());
@@ -163,7 +162,7 @@ public final class World {
 
   /** Lets the background work of all nodes react to a fault at once. */
   public void wake() {
-    wokenNanos = nowNanos();
+    lastWakeNanos = nowNanos();
     wakeRepairs();
     nodes().forEach(SimulatedNode::wakeMigrations);
   }
@@ -174,7 +173,7 @@ public final class World {
    */
   long stretchPause(long pauseNanos) {
     return kind.isSerial()
-        ? Math.max(Math.min(pauseNanos, 10 * SECOND) / 2, (nowNanos() - wokenNanos) / 2)
+        ? Math.max(Math.min(pauseNanos, 10 * SECOND) / 2, (nowNanos() - lastWakeNanos) / 2)
         : pauseNanos;
   }
 
@@ -254,7 +253,7 @@ public final class World {
   }
 
   /** Returns a random duration in nanoseconds between two bounds given in microseconds. */
-  public long randomNanos(int from, int to) {
-    return random.nextLong(from, to) * 1_000L;
+  public long randomNanos(int fromMicros, int toMicros) {
+    return random.nextLong(fromMicros, toMicros) * 1_000L;
   }
 }
