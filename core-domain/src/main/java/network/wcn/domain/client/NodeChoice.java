@@ -207,7 +207,7 @@ public final class NodeChoice<N> {
   /** Returns the node to ask next without regard to which nodes hold a replica. */
   public Optional<N> choose(
       Set<N> tried, Predicate<N> isOpen, Function<N, Duration> roundTrip, long nowNanos) {
-    return choose(tried, isOpen, roundTrip, unused -> true, nowNanos);
+    return choose(tried, isOpen, roundTrip, /* holdsReplica= */ unused -> true, nowNanos);
   }
 
   /**

@@ -20,7 +20,12 @@ public record LoadedKey(
   public static LoadedKey guess(MapKey key, Optional<LiveRecord> single) {
     return new LoadedKey(
         KeySelection.of(key).withValues(true),
-        new KeySnapshot(0, MapHeader.NONE, List.of(single), List.of(), /* isWholeMap= */ true),
+        new KeySnapshot(
+            /* unixMillis= */ 0,
+            MapHeader.NONE,
+            List.of(single),
+            List.of(),
+            /* isWholeMap= */ true),
         Optional.empty(),
         /* isGuess= */ true);
   }

@@ -193,7 +193,7 @@ public final class MapDraft {
   /** Adds a set member. If the map does not exist, it is created as a set. */
   public void addMember(Bytes member, Expiration defaultExpiration) {
     if (!isSet() && !exists()) {
-      headerState = Optional.of(headerState().with(true, defaultExpiration));
+      headerState = Optional.of(headerState().with(/* nextIsSet= */ true, defaultExpiration));
     }
     field(member).set(Bytes.empty(), defaultExpiration);
     afterDelete();
@@ -213,17 +213,33 @@ public final class MapDraft {
         headerState =
             Optional.of(
                 new HeaderState(
-                    stored.isSet(), stored.expiration(), stored.expiration(), false, false));
+                    stored.isSet(),
+                    stored.expiration(),
+                    stored.expiration(),
+                    /* isCleared= */ false,
+                    /* hasRangeExpiration= */ false));
       } else if (hasTypeOrTtl) {
         // A large map's fields expire up to a second after the map. Delete them, so that they do
         // not reappear if the key is created again.
         boolean isCleared = stored.ttlChange().isPresent() && !exists();
         headerState =
             Optional.of(
-                new HeaderState(false, Expiration.NEVER, Expiration.NEVER, isCleared, false));
+                new HeaderState(
+                    /* isSet= */ false,
+                    Expiration.NEVER,
+                    Expiration.NEVER,
+                    isCleared,
+                    /* hasRangeExpiration= */ false));
       } else {
         Expiration legacy = stored.rangeVersion().isNone() ? legacyExpiration() : Expiration.NEVER;
-        headerState = Optional.of(new HeaderState(false, legacy, legacy, false, false));
+        headerState =
+            Optional.of(
+                new HeaderState(
+                    /* isSet= */ false,
+                    legacy,
+                    legacy,
+                    /* isCleared= */ false,
+                    /* hasRangeExpiration= */ false));
       }
     }
     return headerState.orElseThrow();
@@ -267,7 +283,9 @@ public final class MapDraft {
       return state.expiration.isLaterThan(wanted) ? wanted : inheritedExpiration();
     }
     if (state.isSet && wanted.compareTo(state.expiration) > 0) {
-      headerState = Optional.of(state.with(true, Expiration.ofDefault(wanted.unixSeconds())));
+      headerState =
+          Optional.of(
+              state.with(/* nextIsSet= */ true, Expiration.ofDefault(wanted.unixSeconds())));
     }
     return wanted;
   }
@@ -293,11 +311,11 @@ public final class MapDraft {
       headerState =
           Optional.of(
               new HeaderState(
-                  false,
+                  /* isSet= */ false,
                   Expiration.NEVER,
                   state.storedExpiration,
                   state.isCleared || hasRangeTtl(),
-                  false));
+                  /* hasRangeExpiration= */ false));
     }
   }
 
@@ -381,14 +399,19 @@ public final class MapDraft {
     } else {
       for (Bytes name : smallMapNames()) {
         if (field(name).exists()) {
-          draft.edit(reads.key().field(name), new KeyChange.Delete(false));
+          draft.edit(
+              reads.key().field(name), new KeyChange.Delete(/* cancelsFailedWrites= */ false));
         }
       }
     }
     headerState =
         Optional.of(
             new HeaderState(
-                false, Expiration.NEVER, old.storedExpiration, usesRange || old.isCleared, false));
+                /* isSet= */ false,
+                Expiration.NEVER,
+                old.storedExpiration,
+                usesRange || old.isCleared,
+                /* hasRangeExpiration= */ false));
   }
 
   /** Returns the edit of the header, if this draft has changed the map and the header with it. */

@@ -195,7 +195,11 @@ final class ReadSet {
 
   Wanted used() {
     return new Wanted(
-        usedFields, usesValues, usedLeadingCount > 1 ? usedLeadingCount : 0, false, false);
+        usedFields,
+        usesValues,
+        usedLeadingCount > 1 ? usedLeadingCount : 0,
+        /* versions= */ false,
+        /* legacyTtl= */ false);
   }
 
   int usedFieldCount() {
@@ -210,7 +214,8 @@ final class ReadSet {
   /** Returns the condition that everything which was read is unchanged. */
   KeyCondition condition() {
     KeySelection used =
-        new KeySelection(key(), List.copyOf(usedFields), usesValues, usedLeadingCount, false);
+        new KeySelection(
+            key(), List.copyOf(usedFields), usesValues, usedLeadingCount, /* probes= */ false);
     List<Optional<LiveRecord>> named = new ArrayList<>(List.of(single()));
     usedFields.forEach(name -> named.add(loadedFields.getOrDefault(name, Optional.empty())));
     List<MapEntry> leading = snapshot.leading().stream().limit(usedLeadingCount).toList();
@@ -245,7 +250,12 @@ final class ReadSet {
     }
     List<Bytes> names = isWhole ? List.of() : List.copyOf(fields.keySet());
     return new LoadedKey(
-        new KeySelection(key(), names, loaded.selection().hasValues(), 0, false),
+        new KeySelection(
+            key(),
+            names,
+            loaded.selection().hasValues(),
+            /* leadingCount= */ 0,
+            /* probes= */ false),
         new KeySnapshot(unixMillis(), header, named, leading, isWhole),
         loaded.legacyTtl().map(unused -> LegacyTtl.NONE),
         /* isGuess= */ true);

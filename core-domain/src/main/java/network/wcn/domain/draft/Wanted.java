@@ -20,10 +20,22 @@ import network.wcn.domain.record.MapKey;
 public record Wanted(
     Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean legacyTtl) {
   /** Only whether the single record and the map exist, and when they expire. */
-  public static final Wanted NOTHING = new Wanted(Set.of(), false, 0, false, false);
+  public static final Wanted NOTHING =
+      new Wanted(
+          Set.of(),
+          /* values= */ false,
+          /* leadingCount= */ 0,
+          /* versions= */ false,
+          /* legacyTtl= */ false);
 
   /** The single record's value, and those of all other selected records. */
-  public static final Wanted VALUES = new Wanted(Set.of(), true, 0, false, false);
+  public static final Wanted VALUES =
+      new Wanted(
+          Set.of(),
+          /* values= */ true,
+          /* leadingCount= */ 0,
+          /* versions= */ false,
+          /* legacyTtl= */ false);
 
   /** The names of all fields, if the map is small enough to be deleted field by field. */
   public static final Wanted SMALL_MAP = leading(MapDraft.MAX_REWRITTEN_FIELDS + 1);
@@ -31,20 +43,38 @@ public record Wanted(
   /** The names of all fields. */
   public static final Wanted WHOLE_MAP = leading(KeySelection.MAX_MAP_FIELDS + 1);
 
-  static final Wanted VERSIONS = new Wanted(Set.of(), false, 0, true, false);
-  static final Wanted LEGACY_TTL = new Wanted(Set.of(), false, 0, false, true);
+  static final Wanted VERSIONS =
+      new Wanted(
+          Set.of(),
+          /* values= */ false,
+          /* leadingCount= */ 0,
+          /* versions= */ true,
+          /* legacyTtl= */ false);
+  static final Wanted LEGACY_TTL =
+      new Wanted(
+          Set.of(),
+          /* values= */ false,
+          /* leadingCount= */ 0,
+          /* versions= */ false,
+          /* legacyTtl= */ true);
 
   public Wanted {
     fields = Collections.unmodifiableSet(new LinkedHashSet<>(fields));
   }
 
   public static Wanted fields(Collection<Bytes> names) {
-    return new Wanted(new LinkedHashSet<>(names), false, 0, false, false);
+    return new Wanted(
+        new LinkedHashSet<>(names),
+        /* values= */ false,
+        /* leadingCount= */ 0,
+        /* versions= */ false,
+        /* legacyTtl= */ false);
   }
 
   /** Returns the first {@code count} fields. */
   public static Wanted leading(int count) {
-    return new Wanted(Set.of(), false, count, false, false);
+    return new Wanted(
+        Set.of(), /* values= */ false, count, /* versions= */ false, /* legacyTtl= */ false);
   }
 
   /** Returns the union of all {@code parts}. */

@@ -168,7 +168,8 @@ public final class DatabaseInstance {
         standing = before;
       }
       identity =
-          identity.with(new DirectoryIdentity.Run(heartbeat.run(), heartbeat.count(), false));
+          identity.with(
+              new DirectoryIdentity.Run(heartbeat.run(), heartbeat.count(), /* isOwn= */ false));
     }
     if (!identity.isOwn(heartbeat)) {
       refuse(Verdict.DUPLICATE, resumesAtMillis(heartbeat, nowMillis));
@@ -208,7 +209,7 @@ public final class DatabaseInstance {
     long count = identity.run(run).map(DirectoryIdentity.Run::count).orElse(0L) + 1;
     DirectoryIdentity next =
         identity
-            .with(new DirectoryIdentity.Run(run, count, true))
+            .with(new DirectoryIdentity.Run(run, count, /* isOwn= */ true))
             .with(new DirectoryIdentity.Witnessed(nowUnixSeconds, witnessed.all(nowMillis)));
     if (disk.save(next)) {
       identity = next;

@@ -69,7 +69,8 @@ public record DirectoryIdentity(
    * can then mark it as outdated.
    */
   public DirectoryIdentity forcedOnline(long nowUnixSeconds) {
-    List<Run> former = runs.stream().map(run -> new Run(run.id(), run.count(), false)).toList();
+    List<Run> former =
+        runs.stream().map(run -> new Run(run.id(), run.count(), /* isOwn= */ false)).toList();
     return new DirectoryIdentity(owner, nowUnixSeconds, former, witnessed);
   }
 

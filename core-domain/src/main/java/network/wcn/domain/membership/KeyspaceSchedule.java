@@ -29,13 +29,14 @@ public record KeyspaceSchedule(
     long skew = settings.clockSkew().toNanos();
     if (migration.isRunning()) {
       long switchNanos = plus(nanosOfSecond(migration.startedAt()), latency);
-      return new KeyspaceSchedule(version - 1, version, true, switchNanos, skew);
+      return new KeyspaceSchedule(version - 1, version, /* migrating= */ true, switchNanos, skew);
     }
     if (migration.isAborted()) {
       long switchNanos = plus(nanosOfSecond(migration.abortedAt()), latency);
-      return new KeyspaceSchedule(version + 1, version, false, switchNanos, skew);
+      return new KeyspaceSchedule(version + 1, version, /* migrating= */ false, switchNanos, skew);
     }
-    return new KeyspaceSchedule(version, version, false, 0, 0);
+    return new KeyspaceSchedule(
+        version, version, /* migrating= */ false, /* switchNanos= */ 0, /* skewNanos= */ 0);
   }
 
   /** Converts a Unix time from microseconds to nanoseconds. */

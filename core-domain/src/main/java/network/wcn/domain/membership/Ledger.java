@@ -80,7 +80,7 @@ public final class Ledger {
             settings,
             slots.view(),
             List.of(first, NO_KEYSPACE),
-            0,
+            /* keyspaceVersion= */ 0,
             NO_MIGRATION,
             Optional.empty(),
             BigInteger.ONE);

@@ -45,7 +45,13 @@ public record NetworkSettings(
   /** The settings of a network whose contract has none. */
   public static final NetworkSettings DEFAULTS =
       new NetworkSettings(
-          4096, 5, Duration.ofSeconds(5), Duration.ofMillis(500), 10, 10_000_000, 10_000_000);
+          /* maxOperatorDataBytes= */ 4096,
+          /* minOperators= */ 5,
+          Duration.ofSeconds(5),
+          Duration.ofMillis(500),
+          /* migrationConcurrency= */ 10,
+          /* migrationTxBytesPerSecond= */ 10_000_000,
+          /* migrationRxBytesPerSecond= */ 10_000_000);
 
   /**
    * Checks the ranges.
@@ -85,7 +91,7 @@ public record NetworkSettings(
         migrationTxBytesPerSecond,
         migrationRxBytesPerSecond,
         Map.of(),
-        false,
+        /* allowsVerifiedNamespaces= */ false,
         TimeToLive.MAX);
   }
 

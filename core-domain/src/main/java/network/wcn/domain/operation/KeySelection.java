@@ -37,7 +37,8 @@ public record KeySelection(
 
   /** Selects no field and no value. */
   public static KeySelection of(MapKey key) {
-    return new KeySelection(key, List.of(), false, 0, false);
+    return new KeySelection(
+        key, List.of(), /* hasValues= */ false, /* leadingCount= */ 0, /* probes= */ false);
   }
 
   /** Returns the single record with this key. */

@@ -154,7 +154,7 @@ public final class AdmissionQueue<C, T> {
         nowNanos - flow.waiting.getFirst().sinceNanos >= MAX_WAIT_NANOS / 2
             && isOverloaded(flow, nowNanos);
     Waiting<T> next = isNewestFirst ? flow.waiting.removeLast() : flow.waiting.removeFirst();
-    return dequeue(flow, next, true, nowNanos);
+    return dequeue(flow, next, /* isAdmitted= */ true, nowNanos);
   }
 
   private Decision<T> dequeue(Flow flow, Waiting<T> taken, boolean isAdmitted, long nowNanos) {

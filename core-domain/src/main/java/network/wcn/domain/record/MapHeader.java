@@ -24,7 +24,7 @@ import network.wcn.domain.identity.Namespace;
 public record MapHeader(
     boolean isSet, Expiration expiration, RecordVersion clearedAt, Optional<TtlChange> ttlChange) {
   /** Represents a map without a header. */
-  public static final MapHeader NONE = new MapHeader(false, Expiration.NEVER);
+  public static final MapHeader NONE = new MapHeader(/* isSet= */ false, Expiration.NEVER);
 
   /** How long a range write is kept. Replicas normally store its result within a minute. */
   private static final long RANGE_WRITE_RETENTION_SECONDS = TimeToLive.MAX.toSeconds();

@@ -13,15 +13,15 @@ import java.util.Optional;
 public record ReleaseRequirement(Release release, boolean includesDatabase) {
   /** Older nodes cannot read a keyspace with a placement, and stop serving. */
   public static final ReleaseRequirement PLACEMENTS =
-      new ReleaseRequirement(new Release(0, 3, 0), false);
+      new ReleaseRequirement(new Release(0, 3, 0), /* includesDatabase= */ false);
 
   /** Older databases drop records with a TTL of more than 30 days. */
   public static final ReleaseRequirement LONG_TTLS =
-      new ReleaseRequirement(new Release(0, 5, 0), true);
+      new ReleaseRequirement(new Release(0, 5, 0), /* includesDatabase= */ true);
 
   /** Returns what finalizing {@code release} requires. */
   public static ReleaseRequirement toFinalize(Release release) {
-    return new ReleaseRequirement(release.withoutPatch(), true);
+    return new ReleaseRequirement(release.withoutPatch(), /* includesDatabase= */ true);
   }
 
   /** Returns what a network requires of an operator that holds shards, if anything. */

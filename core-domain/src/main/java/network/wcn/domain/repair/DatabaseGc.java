@@ -164,11 +164,11 @@ public final class DatabaseGc {
     }
     leaderId = node.id();
     leaseEndSeconds = connectedUntilSeconds;
-    return status(true);
+    return status(/* isCallerLeader= */ true);
   }
 
   public RepairReply.Status status() {
-    return status(false);
+    return status(/* isCallerLeader= */ false);
   }
 
   private RepairReply.Status status(boolean isCallerLeader) {

@@ -49,7 +49,8 @@ public record RepairHistory(
   /** After more missed rounds than this, a peer is given up. */
   public static final int MAX_MISSED_ROUNDS = 14;
 
-  static final RepairHistory EMPTY = new RepairHistory(0, false, new TreeMap<>(), 0, 0, 0);
+  static final RepairHistory EMPTY =
+      new RepairHistory(0, /* isMigrating= */ false, new TreeMap<>(), 0, 0, 0);
 
   public RepairHistory {
     peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
@@ -72,11 +73,16 @@ public record RepairHistory(
       long confirmedSeconds,
       int missedRounds,
       boolean isLegacy) {
-    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, false);
+    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, /* isLegacy= */ false);
 
     /** Returns a peer that takes no part in full repair, as found out at the given time. */
     static Peer legacy(long generation, long nowUnixSeconds) {
-      return new Peer(generation, 0, nowUnixSeconds, 0, true);
+      return new Peer(
+          generation,
+          /* fetchedSeconds= */ 0,
+          nowUnixSeconds,
+          /* missedRounds= */ 0,
+          /* isLegacy= */ true);
     }
 
     public boolean isGivenUp() {
@@ -100,13 +106,19 @@ public record RepairHistory(
     }
 
     private Peer withoutEvidence() {
-      return new Peer(generation, 0, 0, missedRounds, isLegacy);
+      return new Peer(
+          generation, /* fetchedSeconds= */ 0, /* confirmedSeconds= */ 0, missedRounds, isLegacy);
     }
 
     private Peer afterMissedRound() {
       return isLegacy
           ? this
-          : new Peer(generation, fetchedSeconds, confirmedSeconds, missedRounds + 1, false);
+          : new Peer(
+              generation,
+              fetchedSeconds,
+              confirmedSeconds,
+              missedRounds + 1,
+              /* isLegacy= */ false);
     }
   }
 
@@ -220,7 +232,7 @@ public record RepairHistory(
         next,
         Math.min(roundSeconds, nowUnixSeconds),
         isStillValid ? caughtUpGeneration : 0,
-        0);
+        /* heldBytes= */ 0);
   }
 
   /**

@@ -76,7 +76,8 @@ public final class ReplicaMessages {
           message(
               new Operation.ReadKey(selection),
               keyspaceVersion,
-              new RequestTrailer.KeyBallot(ballot, detail, millis, Optional.empty(), false));
+              new RequestTrailer.KeyBallot(
+                  ballot, detail, millis, Optional.empty(), /* isChosen= */ false));
       case ReplicaRequest.AcceptKey accept ->
           logMessage(accept, accept.log(), /* isChosen= */ false, keyspaceVersion);
       case ReplicaRequest.CommitKey commit ->
@@ -91,7 +92,8 @@ public final class ReplicaMessages {
     return message(
         new Operation.ReadKey(KeySelection.of(step.key())),
         keyspaceVersion,
-        new RequestTrailer.KeyBallot(step.ballot(), Detail.HEADERS, 0, Optional.of(log), isChosen));
+        new RequestTrailer.KeyBallot(
+            step.ballot(), Detail.HEADERS, /* viewUnixMillis= */ 0, Optional.of(log), isChosen));
   }
 
   private static StorageRequest message(

@@ -47,7 +47,7 @@ public sealed interface ReplicaMetadata {
 
     /** Makes the metadata of a page that does not say why it ends. */
     public OfPage(List<FieldHeader> fields) {
-      this(fields, false);
+      this(fields, /* endsAtDeadField= */ false);
     }
   }
 
@@ -63,7 +63,7 @@ public sealed interface ReplicaMetadata {
       implements ReplicaMetadata {
     /** Makes a digest that does not say why it ends. */
     public OfDigest(long liveCount, long hash, Optional<Bytes> coveredUntil) {
-      this(liveCount, hash, coveredUntil, false);
+      this(liveCount, hash, coveredUntil, /* endsAtDeadField= */ false);
     }
   }
 

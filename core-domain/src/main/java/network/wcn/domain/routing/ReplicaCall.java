@@ -105,7 +105,8 @@ public final class ReplicaCall<N> {
   /** Returns a coordinator's call to the replica of {@code slot}. */
   public static <N> ReplicaCall<N> ofCoordinator(
       ForwardingRoutes<N> routes, int slot, long deadlineNanos) {
-    return new ReplicaCall<>(routes.operator(slot), routes, slot, deadlineNanos, 0);
+    return new ReplicaCall<>(
+        routes.operator(slot), routes, slot, deadlineNanos, /* uploadNanos= */ 0);
   }
 
   /** Returns a direct client's call, which gets more time for a large request. */
@@ -118,7 +119,8 @@ public final class ReplicaCall<N> {
   /** Returns a call that is never forwarded, such as one that is made for another caller. */
   public static <N> ReplicaCall<N> withoutForwarding(
       OperatorRoute<N> operator, long deadlineNanos) {
-    return new ReplicaCall<>(operator, /* routes= */ null, NO_SLOT, deadlineNanos, 0);
+    return new ReplicaCall<>(
+        operator, /* routes= */ null, NO_SLOT, deadlineNanos, /* uploadNanos= */ 0);
   }
 
   /**

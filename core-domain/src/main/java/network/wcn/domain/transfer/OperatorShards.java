@@ -63,7 +63,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
   boolean mayDrop(Optional<ContractView> safeView) {
     boolean isMigrating = view.migration().isPresent();
     Stage endOfLastMigration =
-        new Stage(view.contract().migration().id() - (isMigrating ? 1 : 0), false);
+        new Stage(view.contract().migration().id() - (isMigrating ? 1 : 0), /* isRunning= */ false);
     return safeView
         .map(safe ->
             !endOfLastMigration.isAfter(Stage.of(safe)) || (isMigrating && !isMemberIn(safe)))

@@ -71,7 +71,7 @@ public record ShardTransfer(
   /** Creates a transfer without witnesses. */
   public ShardTransfer(
       List<ShardSet.Range> ranges, OptionalInt replaced, List<Integer> others, Purpose purpose) {
-    this(ranges, replaced, others, purpose, 0, List.of());
+    this(ranges, replaced, others, purpose, /* witnesses= */ 0, List.of());
   }
 
   /**
@@ -128,7 +128,8 @@ public record ShardTransfer(
    */
   public static List<ShardTransfer> ofMigration(
       MigrationPlan plan, int receiver, ShardSet candidates) {
-    return groupBySources(candidates, shard -> plannedSources(plan, receiver, shard, false));
+    return groupBySources(
+        candidates, shard -> plannedSources(plan, receiver, shard, /* isLate= */ false));
   }
 
   /**
@@ -180,7 +181,8 @@ public record ShardTransfer(
    * is the source.
    */
   static List<ShardTransfer> ofLateJoiner(MigrationPlan plan, int joiner, ShardSet candidates) {
-    return groupBySources(candidates, shard -> plannedSources(plan, joiner, shard, true));
+    return groupBySources(
+        candidates, shard -> plannedSources(plan, joiner, shard, /* isLate= */ true));
   }
 
   /**
@@ -262,7 +264,7 @@ public record ShardTransfer(
               from.replaced(),
               from.others(),
               from.purpose(),
-              0,
+              /* witnesses= */ 0,
               from.joiners()));
     });
     return List.copyOf(transfers);

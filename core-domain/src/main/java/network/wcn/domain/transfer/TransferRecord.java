@@ -41,7 +41,7 @@ public record TransferRecord(
   }
 
   TransferRecord cleaned(long now) {
-    return new TransferRecord(driver, savedAt, stage, true, now, copied);
+    return new TransferRecord(driver, savedAt, stage, /* isClean= */ true, now, copied);
   }
 
   TransferRecord withCopied(ShardSet newCopied) {

@@ -121,7 +121,7 @@ public final class TransferSchedule {
 
     /** Creates an attempt whose sources have to be complete. */
     public Attempt(int id, ShardTransfer transfer, List<Integer> sources) {
-      this(id, transfer, sources, false);
+      this(id, transfer, sources, /* isPartial= */ false);
     }
 
     public ShardSet shards() {
@@ -236,7 +236,7 @@ public final class TransferSchedule {
       newAttempts.add(begin(task, sourceSlots, isPartial));
     }
     if (!toSweep.isEmpty()) {
-      newAttempts.add(begin(TransferTask.merged(toSweep), List.of(), false));
+      newAttempts.add(begin(TransferTask.merged(toSweep), List.of(), /* isPartial= */ false));
     }
     return newAttempts;
   }

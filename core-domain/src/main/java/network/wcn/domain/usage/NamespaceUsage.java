@@ -13,7 +13,13 @@ public record NamespaceUsage(
   public static final NamespaceUsage NONE = stored(0, 0);
 
   public static NamespaceUsage stored(long records, long bytes) {
-    return new NamespaceUsage(records, bytes, 0, 0, 0, 0);
+    return new NamespaceUsage(
+        records,
+        bytes,
+        /* reads= */ 0,
+        /* writes= */ 0,
+        /* rejected= */ 0,
+        /* requestsPerSecond= */ 0);
   }
 
   public NamespaceUsage plus(NamespaceUsage other) {

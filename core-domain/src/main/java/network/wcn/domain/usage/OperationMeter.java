@@ -84,8 +84,8 @@ public final class OperationMeter {
 
   public NamespaceUsage usage() {
     return new NamespaceUsage(
-        0,
-        0,
+        /* records= */ 0,
+        /* bytes= */ 0,
         readCost / OPERATION_COST,
         writeCost / OPERATION_COST,
         rejectedCost / OPERATION_COST,

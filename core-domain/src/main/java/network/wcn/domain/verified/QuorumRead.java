@@ -115,7 +115,7 @@ final class QuorumRead {
 
   private Optional<MapPage> pageOf(int replica, ReplicaReply reply) {
     if (replicas.isEmptyJoiner(replica, reply)) {
-      return Optional.of(new MapPage(List.of(), false));
+      return Optional.of(new MapPage(List.of(), /* hasNext= */ false));
     }
     if (!(reply
         instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer answer, var unused)))) {
@@ -127,7 +127,7 @@ final class QuorumRead {
           Optional.of(
               new MapPage(
                   found.map(record -> new MapEntry(Bytes.empty(), record)).stream().toList(),
-                  false));
+                  /* hasNext= */ false));
       default -> Optional.empty();
     };
   }

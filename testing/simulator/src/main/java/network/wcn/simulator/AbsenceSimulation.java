@@ -39,7 +39,20 @@ import network.wcn.simulator.world.World;
 public final class AbsenceSimulation {
   /** Short periods of work, and mostly networks that may have three replicas. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(5, 3, 3, 3, 5, 3, 3, 2, 90 * 24, 0, 80, 25, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 3,
+          /* keys= */ 3,
+          /* fields= */ 3,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 2,
+          /* maxPauseHours= */ 90 * 24,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 80,
+          /* directPercent= */ 25,
+          /* mistakePercent= */ 0);
 
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
   private static final long COPY_NANOS = 240 * World.SECOND;
@@ -102,7 +115,7 @@ public final class AbsenceSimulation {
           slot -> database(slot).delete(key -> key.namespace().equals(LARGE_MAP.namespace())));
     }
     outages.switchOff(staying.getFirst());
-    database(staying.getFirst()).loseData(true);
+    database(staying.getFirst()).loseData(/* wipesDisk= */ true);
     for (int slot : outages.shuffledSlots()) {
       outages.switchOn(slot);
       workload.pass(random.nextLong(5 * World.SECOND));

@@ -38,7 +38,20 @@ import network.wcn.simulator.world.World;
 public final class ClockSimulation {
   /** The number of operators is a maximum: each seed has 1, 3 or 5. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(5, 3, 2, 1, 0, 3, 3, 1, 1, 0, 100, 50, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 3,
+          /* keys= */ 2,
+          /* fields= */ 1,
+          /* equalVersionPercent= */ 0,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 1,
+          /* maxPauseHours= */ 1,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 100,
+          /* directPercent= */ 50,
+          /* mistakePercent= */ 0);
 
   private static final long YEAR_SECONDS = 365 * 86_400L;
   private static final List<Long> JUMP_SECONDS =
@@ -158,7 +171,7 @@ public final class ClockSimulation {
   }
 
   private void work() {
-    work(true);
+    work(/* mayStayDown= */ true);
   }
 
   /**

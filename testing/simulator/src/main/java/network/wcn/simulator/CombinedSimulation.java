@@ -38,7 +38,20 @@ import network.wcn.simulator.world.World;
 public final class CombinedSimulation {
   /** The number of operators is a maximum: each seed has 3 to 6. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(6, 1, 4, 2, 0, 1, 1, 1, 21 * 24, 10, 80, 25, 0);
+      new SimulationSettings(
+          /* operators= */ 6,
+          /* clients= */ 1,
+          /* keys= */ 4,
+          /* fields= */ 2,
+          /* equalVersionPercent= */ 0,
+          /* lossPercent= */ 1,
+          /* duplicatePercent= */ 1,
+          /* faultSeconds= */ 1,
+          /* maxPauseHours= */ 21 * 24,
+          /* rarePercent= */ 10,
+          /* placedPercent= */ 80,
+          /* directPercent= */ 25,
+          /* mistakePercent= */ 0);
 
   private static final List<Integer> OPERATOR_COUNTS = List.of(3, 4, 3, 6, 3, 4, 3, 5, 3);
   private static final int MAX_STEPS = 16;

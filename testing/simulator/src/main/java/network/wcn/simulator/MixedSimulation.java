@@ -37,7 +37,20 @@ import network.wcn.simulator.world.World;
 public final class MixedSimulation {
   /** Five members and three operators that can replace them. No messages are lost. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(8, 1, 3, 1, 0, 0, 0, 1, 30, 0, 0, 25, 0);
+      new SimulationSettings(
+          /* operators= */ 8,
+          /* clients= */ 1,
+          /* keys= */ 3,
+          /* fields= */ 1,
+          /* equalVersionPercent= */ 0,
+          /* lossPercent= */ 0,
+          /* duplicatePercent= */ 0,
+          /* faultSeconds= */ 1,
+          /* maxPauseHours= */ 30,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 25,
+          /* mistakePercent= */ 0);
 
   private static final int MAX_STEPS = 20;
   private static final int MAJORITY = 3;

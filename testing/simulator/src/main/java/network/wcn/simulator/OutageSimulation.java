@@ -42,7 +42,20 @@ import network.wcn.simulator.world.World;
 public final class OutageSimulation {
   /** Short periods of work, and mostly networks that may have three replicas. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(6, 3, 3, 3, 5, 3, 3, 2, 40, 0, 70, 25, 0);
+      new SimulationSettings(
+          /* operators= */ 6,
+          /* clients= */ 3,
+          /* keys= */ 3,
+          /* fields= */ 3,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 2,
+          /* maxPauseHours= */ 40,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 70,
+          /* directPercent= */ 25,
+          /* mistakePercent= */ 0);
 
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
 
@@ -92,7 +105,7 @@ public final class OutageSimulation {
 
   private void startEmptyAndLoseOneMachine() {
     outages.shuffledSlots().forEach(outages::switchOff);
-    world.operators.forEach(operator -> operator.database.loseData(true));
+    world.operators.forEach(operator -> operator.database.loseData(/* wipesDisk= */ true));
     workload.workFor(COPY_NANOS);
     for (int slot : outages.shuffledSlots()) {
       outages.switchOn(slot);
@@ -149,7 +162,7 @@ public final class OutageSimulation {
     }
     if (random.nextInt(4) == 0) {
       idle(random.nextLong(world.settings.maxPauseHours()) * HOUR_NANOS);
-      outages.lowerExpectationsToDisks(_ -> true);
+      outages.lowerExpectationsToDisks(/* countsDisk= */ _ -> true);
     }
     start(outages.shuffledSlots());
     workload.pass(COPY_NANOS);
@@ -179,7 +192,7 @@ public final class OutageSimulation {
     world.markIdleFor(offNanos);
     workload.pass(offNanos);
     outages.changeDisks();
-    outages.lowerExpectationsToDisks(_ -> true);
+    outages.lowerExpectationsToDisks(/* countsDisk= */ _ -> true);
   }
 
   private void startSome() {

@@ -36,7 +36,20 @@ import network.wcn.simulator.world.World;
 public final class VerifiedSimulation {
   /** Few clients and keys, because the liar makes every operation a test case. */
   public static final SimulationSettings SETTINGS =
-      new SimulationSettings(7, 4, 2, 5, 5, 2, 3, 9, 5, 30, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 7,
+          /* clients= */ 4,
+          /* keys= */ 2,
+          /* fields= */ 5,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 2,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 9,
+          /* maxPauseHours= */ 5,
+          /* rarePercent= */ 30,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   private static final int ROUNDS = 3;
   private static final long DAY_SECONDS = 86_400;

@@ -83,7 +83,7 @@ public final class ShardComparison {
   }
 
   public Effect.Compare begin() {
-    return compare(false);
+    return compare(/* listsRecords= */ false);
   }
 
   private Effect.Compare compare(boolean listsRecords) {
@@ -100,12 +100,13 @@ public final class ShardComparison {
   public Effect onPages(ShardPage.Request request, List<ShardPage> answers) {
     List<ShardPage> pages = answers.stream().filter(page -> page.isAnswerTo(request)).toList();
     if (pages.size() < 2) {
-      return new Effect.Finished(false); // Nothing to compare; the next cycle tries again.
+      return new Effect.Finished(
+          /* isCompared= */ false); // Nothing to compare; the next cycle tries again.
     }
     boolean arePagesEqual = pages.stream().distinct().count() == 1;
     if (!arePagesEqual && !request.listed()) {
       hashedRecords = LISTED_RECORDS;
-      return compare(true);
+      return compare(/* listsRecords= */ true);
     }
     Optional<RecordKey> end =
         pages.stream().flatMap(page -> page.coveredUntil().stream()).min(RecordOrder.INSTANCE);
@@ -148,10 +149,10 @@ public final class ShardComparison {
     if (!pendingDifferences.isEmpty()) {
       Difference next = pendingDifferences.remove();
       if (next.isLone() && ++loneRecords > MAX_LONE_RECORDS) {
-        return new Effect.Finished(false);
+        return new Effect.Finished(/* isCompared= */ false);
       }
       return new Effect.Read(new Operation.Get(next.key()));
     }
-    return atEnd ? new Effect.Finished(true) : compare(false);
+    return atEnd ? new Effect.Finished(/* isCompared= */ true) : compare(/* listsRecords= */ false);
   }
 }

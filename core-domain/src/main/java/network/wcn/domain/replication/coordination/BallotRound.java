@@ -61,7 +61,7 @@ final class BallotRound {
   private boolean lacksMap = true;
 
   BallotRound(PendingCalls calls, ReplicaRequest request) {
-    this(calls, request, unused -> true);
+    this(calls, request, /* isUsable= */ unused -> true);
   }
 
   /** Creates a round in which only the votes that pass {@code isUsable} count towards a quorum. */

@@ -63,7 +63,7 @@ record ComparableAnswer(
   private static ComparableAnswer withoutMetadata(
       Optional<Expiration> expiration, Optional<LiveRecord> live) {
     return new ComparableAnswer(
-        false,
+        /* hasMetadata= */ false,
         Optional.empty(),
         expiration,
         live.map(LiveRecord::version),
@@ -92,7 +92,7 @@ record ComparableAnswer(
     Optional<LiveRecord> value = valueIn(answer);
     Optional<RecordHeader> live = header.filter(h -> h.isLive(nowUnixSeconds));
     return new ComparableAnswer(
-        true,
+        /* hasMetadata= */ true,
         header
             .filter(h -> h.isRemembered(nowUnixSeconds))
             .map(h -> h.withoutExpiredPayload(nowUnixSeconds)),

@@ -43,7 +43,7 @@ public record CoordinationContext(
       Quorum quorum,
       ReadPlan plan,
       RepairBudget budget) {
-    this(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, false);
+    this(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, /* isOverloaded= */ false);
   }
 
   /**

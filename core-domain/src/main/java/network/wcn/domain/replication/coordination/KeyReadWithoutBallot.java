@@ -63,7 +63,13 @@ final class KeyReadWithoutBallot extends Coordination {
     round = calls.newRound();
     // Replicas report only on logs that affect the selection. Any write can affect a scan, so
     // select a scan of one field.
-    KeySelection firstField = new KeySelection(selection.key(), List.of(), false, 1, false);
+    KeySelection firstField =
+        new KeySelection(
+            selection.key(),
+            List.of(),
+            /* hasValues= */ false,
+            /* leadingCount= */ 1,
+            /* probes= */ false);
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,

@@ -136,7 +136,11 @@ final class KeyViewMerge {
     views.forEach((replica, view) ->
         votes.put(
             replica,
-            new Vote(RecordVersion.NONE, true, Optional.empty(), recordInView.apply(view))));
+            new Vote(
+                RecordVersion.NONE,
+                /* isComplete= */ true,
+                Optional.empty(),
+                recordInView.apply(view))));
     UnaryOperator<Bytes> valueMapper =
         MapHeader.mapOf(key).isPresent() ? UnaryOperator.identity() : this::valueOrDigest;
     queuedReads.add(() ->
@@ -244,7 +248,7 @@ final class KeyViewMerge {
           KeyView.normalized(
               mapHeader.appliedTo(named.get(i)), viewSecond, UnaryOperator.identity()));
     }
-    KeyView view = new KeyView(header, named, leading, end, 0);
+    KeyView view = new KeyView(header, named, leading, end, /* skippedHash= */ 0);
     if (view.sizeBytes() > RequestLimits.MAX_RECORD_BYTES) {
       whenRefused.accept(Refusal.Kind.KEY_TOO_LARGE.refusal());
     } else {

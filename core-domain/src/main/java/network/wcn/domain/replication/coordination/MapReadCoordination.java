@@ -168,7 +168,7 @@ final class MapReadCoordination extends Coordination {
     MapSegment segment = comparison.segment();
     liveFieldCount += digest.liveCount();
     if (!entries.isEmpty() && digest.liveCount() > 0) {
-      answer(entries, true);
+      answer(entries, /* hasNext= */ true);
       return;
     }
     if (entries.isEmpty()) {
@@ -250,7 +250,7 @@ final class MapReadCoordination extends Coordination {
     calls.answer(
         entries.isEmpty()
             ? StorageResponse.of(refusal)
-            : StorageResponse.of(new Answer.Page(new MapPage(entries, true))));
+            : StorageResponse.of(new Answer.Page(new MapPage(entries, /* hasNext= */ true))));
   }
 
   private void scheduleRepairIfReplicaIsStale() {

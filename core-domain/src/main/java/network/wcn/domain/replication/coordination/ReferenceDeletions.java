@@ -63,7 +63,7 @@ final class ReferenceDeletions {
   private static boolean isDeletionUndecided(
       MajorityQuorum set, Map<Integer, ReplicaState> replies) {
     int uncertain = count(set, replies, ReferenceDeletions::mayHideDeletion);
-    int outstanding = set.replicas().size() - count(set, replies, unused -> true);
+    int outstanding = set.replicas().size() - count(set, replies, /* matches= */ unused -> true);
     return uncertain > 0 && uncertain < set.required() && uncertain + outstanding >= set.required();
   }
 

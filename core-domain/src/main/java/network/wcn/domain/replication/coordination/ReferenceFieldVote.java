@@ -70,7 +70,7 @@ final class ReferenceFieldVote {
 
   /** Prepares the vote on a page. */
   ReferenceFieldVote(Operation.HScan scan, List<Integer> replicas, PendingCalls calls) {
-    this(scan, replicas, 0, calls);
+    this(scan, replicas, /* estimatedCount= */ 0, calls);
   }
 
   /** Prepares a vote. {@code estimatedCount} is the answer if an exact count is too costly. */
@@ -167,7 +167,7 @@ final class ReferenceFieldVote {
     if (result.entries().isEmpty()) {
       calls.answer(StorageResponse.of(refusal));
     } else {
-      answer(true);
+      answer(/* hasNext= */ true);
     }
   }
 }

@@ -25,7 +25,7 @@ import network.wcn.domain.replication.quorum.Quorum;
  */
 record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   /** A replica that has neither a record nor a tombstone. */
-  static final ReplicaState NOTHING = new ReplicaState(Optional.empty(), true);
+  static final ReplicaState NOTHING = new ReplicaState(Optional.empty(), /* exact= */ true);
 
   /**
    * Converts the answer to a {@code get} or {@code hget} with full detail.
@@ -75,7 +75,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
   }
 
   private static ReplicaState withFullMetadata(StoredRecord record) {
-    return new ReplicaState(Optional.of(record), true);
+    return new ReplicaState(Optional.of(record), /* exact= */ true);
   }
 
   /** Returns whether {@code answer} is consistent with {@code header}. */
@@ -94,7 +94,7 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
         answer
             .filter(live -> !live.version().isNone())
             .map(live -> StoredRecord.value(live.value(), live.expiration(), live.version())),
-        false);
+        /* exact= */ false);
   }
 
   /**

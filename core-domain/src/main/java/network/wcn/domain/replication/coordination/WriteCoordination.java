@@ -61,7 +61,7 @@ final class WriteCoordination extends Coordination {
     calls.askAll(
         context.quorum().replicas(),
         Purpose.QUERY,
-        0,
+        /* round= */ 0,
         RequestLimits.replicaRequestFor(write, context.nowUnixSeconds()));
   }
 

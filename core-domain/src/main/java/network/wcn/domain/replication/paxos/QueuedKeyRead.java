@@ -37,6 +37,8 @@ public record QueuedKeyRead(
   public Result decide(Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changed) {
     RecordReader records = new BatchReader(database.records(), stored, changed);
     return new Result(
-        Map.of(), KeyReads.answer(request, database.from(records, () -> false), clockUnixMillis));
+        Map.of(),
+        KeyReads.answer(
+            request, database.from(records, /* isCallOverdue= */ () -> false), clockUnixMillis));
   }
 }

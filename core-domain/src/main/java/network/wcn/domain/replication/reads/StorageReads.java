@@ -226,7 +226,8 @@ public record StorageReads(
 
   /** Counts a later segment of a map, which the coordinator requests as a scan. */
   private StorageResponse.Succeeded countNextSegment(Operation.HScan hscan, long nowUnixSeconds) {
-    FieldCounter counter = new FieldCounter(limits.maxCounted(), nowUnixSeconds, true);
+    FieldCounter counter =
+        new FieldCounter(limits.maxCounted(), nowUnixSeconds, /* hashes= */ true);
     visit(hscan.mapKey(), hscan.cursor(), counter);
     ReplicaMetadata.OfDigest digest = counter.digest();
     return new StorageResponse.Succeeded(

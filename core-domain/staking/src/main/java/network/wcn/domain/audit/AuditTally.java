@@ -21,7 +21,8 @@ import network.wcn.domain.Checks;
 public record AuditTally(
     int answered, int failed, Map<Integer, Integer> failuresBySuspect, List<FailedAudit> examples) {
   public static final AuditTally NONE = new AuditTally(0, 0, Map.of(), List.of());
-  public static final AuditTally PASSED = new AuditTally(1, 0, Map.of(), List.of());
+  public static final AuditTally PASSED =
+      new AuditTally(/* answered= */ 1, /* failed= */ 0, Map.of(), List.of());
   public static final int MAX_EXAMPLES = 5;
 
   /**
@@ -52,8 +53,8 @@ public record AuditTally(
    */
   public static AuditTally of(Audit audit, Audit.Failure failure, long ageSeconds, long askedAt) {
     return new AuditTally(
-        1,
-        1,
+        /* answered= */ 1,
+        /* failed= */ 1,
         failure.suspects().stream().collect(Collectors.toMap(slot -> slot, unused -> 1)),
         List.of(
             new FailedAudit(

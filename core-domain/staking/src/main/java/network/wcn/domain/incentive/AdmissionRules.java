@@ -23,7 +23,11 @@ public record AdmissionRules(
    * replicas.
    */
   public static final AdmissionRules DEFAULTS =
-      new AdmissionRules(Duration.ofDays(3), Duration.ofDays(3), 1, 5_000);
+      new AdmissionRules(
+          Duration.ofDays(3),
+          Duration.ofDays(3),
+          /* newcomersPerEpoch= */ 1,
+          /* minScoreBps= */ 5_000);
 
   public AdmissionRules {
     Periods.check("a probation", probation, Duration.ofMinutes(1));

@@ -67,7 +67,15 @@ public record OperatorRegistry(List<RegisteredOperator> operators, Set<NetworkKe
               var unusedSignature,
               var unusedDeadline) -> {
         List<RegisteredOperator> more = new ArrayList<>(operators);
-        more.add(new RegisteredOperator(operators.size() + 1L, address, owner, key, 0, now, 0));
+        more.add(
+            new RegisteredOperator(
+                operators.size() + 1L,
+                address,
+                owner,
+                key,
+                /* nonce= */ 0,
+                now,
+                /* removedAt= */ 0));
         yield new OperatorRegistry(more, retiredKeys);
       }
       case IncentiveCall.RotateKey rotation ->

@@ -20,7 +20,8 @@ public record Penalty(
     boolean isPardoned) {
   /** Returns the penalty that a report announces. */
   public static Penalty announced(Epoch epoch, long id, PenaltyRules rules, int failedAuditsBps) {
-    return new Penalty(epoch, id, rules, failedAuditsBps, false, false);
+    return new Penalty(
+        epoch, id, rules, failedAuditsBps, /* isContested= */ false, /* isPardoned= */ false);
   }
 
   public boolean isWithheld() {

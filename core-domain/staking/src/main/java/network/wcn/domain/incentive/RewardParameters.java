@@ -42,7 +42,11 @@ public record RewardParameters(
   /** Returns the whitepaper's parameters: only uptime counts, and the minimum is 100,000. */
   public static RewardParameters paying(BigInteger maxReward) {
     return new RewardParameters(
-        Scores.MAX_BPS, 20_000, 500_000, maxReward, DEFAULT_MIN_STAKE_WEIGHT);
+        Scores.MAX_BPS,
+        /* minLatencyMicros= */ 20_000,
+        /* maxLatencyMicros= */ 500_000,
+        maxReward,
+        DEFAULT_MIN_STAKE_WEIGHT);
   }
 
   public int latencyWeightBps() {

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 public record Suspension(long id, boolean isSuspended, Epoch countsFrom) {
   /** Returns the state of an operator that was never suspended. */
   public static Suspension never(long id) {
-    return new Suspension(id, false, new Epoch(0));
+    return new Suspension(id, /* isSuspended= */ false, new Epoch(0));
   }
 
   /**
@@ -42,11 +42,11 @@ public record Suspension(long id, boolean isSuspended, Epoch countsFrom) {
   }
 
   public Suspension begun() {
-    return new Suspension(id, true, countsFrom);
+    return new Suspension(id, /* isSuspended= */ true, countsFrom);
   }
 
   /** Returns the state after the admin has ended the suspension at {@code now}. */
   public Suspension ended(long now) {
-    return new Suspension(id, false, Epoch.at(now).plus(1));
+    return new Suspension(id, /* isSuspended= */ false, Epoch.at(now).plus(1));
   }
 }

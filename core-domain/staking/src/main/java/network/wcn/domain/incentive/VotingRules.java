@@ -19,7 +19,7 @@ public record VotingRules(
           Duration.ofDays(1),
           Duration.ofDays(5),
           Duration.ofDays(2),
-          2_000,
+          /* quorumBps= */ 2_000,
           RewardParameters.DEFAULT_MIN_STAKE_WEIGHT);
 
   /**

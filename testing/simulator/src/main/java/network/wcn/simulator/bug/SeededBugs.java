@@ -20,56 +20,212 @@ public final class SeededBugs {
    * idle periods are too short for tombstones to be purged.
    */
   private static final SimulationSettings FEW_RECORDS =
-      new SimulationSettings(5, 6, 1, 2, 30, 3, 3, 16, 22, 0, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 6,
+          /* keys= */ 1,
+          /* fields= */ 2,
+          /* equalVersionPercent= */ 30,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 22,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Many records, most of which are not touched again after idle periods of days. */
   private static final SimulationSettings MANY_RECORDS =
-      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 72, 0, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 6,
+          /* keys= */ 8,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 72,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Many records, and idle periods of hours. */
   private static final SimulationSettings SHORT_IDLE =
-      new SimulationSettings(5, 6, 8, 6, 5, 3, 3, 16, 12, 0, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 6,
+          /* keys= */ 8,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 12,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Many records, and so much message loss that writes often reach only a minority. */
   private static final SimulationSettings LOSSY =
-      new SimulationSettings(5, 6, 8, 6, 5, 25, 3, 16, 4, 0, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 6,
+          /* keys= */ 8,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 25,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 4,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Ten operators, so that a migration may replace all replicas, while many clients write. */
   private static final SimulationSettings MIGRATIONS =
-      new SimulationSettings(10, 30, 3, 6, 5, 3, 3, 16, 22, 0, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 10,
+          /* clients= */ 30,
+          /* keys= */ 3,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 22,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /**
    * Few clients, and idle periods of days after which operators regain shards that they once had.
    */
   private static final SimulationSettings FEW_CLIENTS =
-      new SimulationSettings(10, 8, 3, 6, 5, 3, 3, 16, 72, 60, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 10,
+          /* clients= */ 8,
+          /* keys= */ 3,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 72,
+          /* rarePercent= */ 60,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Two clients and many records, so that a partly replicated record stays so for a while. */
   private static final SimulationSettings QUIET =
-      new SimulationSettings(5, 2, 20, 6, 5, 3, 3, 16, 4, 100, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 2,
+          /* keys= */ 20,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 4,
+          /* rarePercent= */ 100,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Like {@link #QUIET}, but after days operators regain shards that they once had. */
   private static final SimulationSettings REGAINED_SHARDS =
-      new SimulationSettings(10, 2, 20, 6, 5, 3, 3, 16, 72, 100, 0, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 10,
+          /* clients= */ 2,
+          /* keys= */ 20,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 72,
+          /* rarePercent= */ 100,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Networks with regions, where partly replicated records stay so while the layout changes. */
   private static final SimulationSettings PLACED =
-      new SimulationSettings(7, 2, 20, 6, 5, 3, 3, 16, 4, 25, 100, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 7,
+          /* clients= */ 2,
+          /* keys= */ 20,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 4,
+          /* rarePercent= */ 25,
+          /* placedPercent= */ 100,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /**
    * Networks with regions and idle periods of days, in which absent replicas miss deletes
    * permanently.
    */
   private static final SimulationSettings PLACED_FOR_DAYS =
-      new SimulationSettings(7, 4, 8, 6, 5, 3, 3, 16, 72, 25, 100, 0, 0);
+      new SimulationSettings(
+          /* operators= */ 7,
+          /* clients= */ 4,
+          /* keys= */ 8,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 72,
+          /* rarePercent= */ 25,
+          /* placedPercent= */ 100,
+          /* directPercent= */ 0,
+          /* mistakePercent= */ 0);
 
   /** Networks with direct clients and partitions, and few records, so that many expire. */
   private static final SimulationSettings DIRECT =
-      new SimulationSettings(7, 6, 1, 2, 5, 3, 3, 16, 4, 0, 0, 100, 0);
+      new SimulationSettings(
+          /* operators= */ 7,
+          /* clients= */ 6,
+          /* keys= */ 1,
+          /* fields= */ 2,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 4,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 100,
+          /* mistakePercent= */ 0);
 
   /** Short runs, each of which ends with an operator's mistake. */
   private static final SimulationSettings MISTAKES =
-      new SimulationSettings(5, 6, 1, 6, 5, 3, 3, 4, 1, 0, 0, 50, 100);
+      new SimulationSettings(
+          /* operators= */ 5,
+          /* clients= */ 6,
+          /* keys= */ 1,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 4,
+          /* maxPauseHours= */ 1,
+          /* rarePercent= */ 0,
+          /* placedPercent= */ 0,
+          /* directPercent= */ 50,
+          /* mistakePercent= */ 100);
 
   private SeededBugs() {}
 

@@ -285,7 +285,7 @@ public final class FaultPool {
     SimulatedDatabase database = database(slot);
     if (kind == Kind.CORRUPTION) {
       database.delete(_ -> random.nextInt(3) == 0);
-      database.loseData(false);
+      database.loseData(/* wipesDisk= */ false);
     } else {
       if (kind == Kind.RESTORE) {
         database.restore(Objects.requireNonNull(backups.get(slot)));
@@ -293,7 +293,7 @@ public final class FaultPool {
           fillDisk(slot, DiskBudget.Level.DELETES_OF_STORED_VALUES);
         }
       } else {
-        database.loseData(true);
+        database.loseData(/* wipesDisk= */ true);
         makeRoom(slot);
       }
       database.gc.startInNewDirectory();

@@ -183,7 +183,7 @@ public final class Faults {
         && hasOtherCopies()
         && !mayUndoDeletes(operator)
         && world.operators.stream().noneMatch(other -> other.database.lacksAnyOf(ShardSet.ALL))) {
-      operator.database.loseData(true);
+      operator.database.loseData(/* wipesDisk= */ true);
       world.after(durationNanos, () -> startRebuild(operator));
     }
   }

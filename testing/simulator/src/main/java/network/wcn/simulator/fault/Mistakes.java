@@ -152,7 +152,7 @@ public final class Mistakes {
   private void runDuplicateInstance() {
     SimulatedDirectory snapshot = operator.database.snapshot();
     workWithout(secondHalf);
-    SimulatedDatabase duplicate = new SimulatedDatabase(world, false);
+    SimulatedDatabase duplicate = new SimulatedDatabase(world, /* runsReference= */ false);
     duplicate.restartOn(snapshot);
     SimulatedNode node = operator.nodes.getLast();
     node.restartWith(duplicate);

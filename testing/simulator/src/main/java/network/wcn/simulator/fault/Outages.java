@@ -97,8 +97,8 @@ public final class Outages {
           random.nextInt(100) < changedPercent ? Disk.values()[random.nextInt(1, 4)] : Disk.INTACT;
       switch (disk) {
         case INTACT -> {}
-        case EMPTY -> database(slot).loseData(true);
-        case COPIED -> database(slot).loseData(false);
+        case EMPTY -> database(slot).loseData(/* wipesDisk= */ true);
+        case COPIED -> database(slot).loseData(/* wipesDisk= */ false);
         case RESTORED -> database(slot).restore(Objects.requireNonNull(backups.get(slot)));
       }
     }

@@ -98,9 +98,11 @@ public final class VerifiedEndings {
    * a read does not report the record as absent.
    */
   private void readWhileTwoHoldersRebuild() {
-    RecordKey key = storeNewField(Bytes.utf8("acknowledged"), 3);
+    RecordKey key = storeNewField(Bytes.utf8("acknowledged"), /* holderCount= */ 3);
     world.network.cutOff(replicas.get(0));
-    replicas.subList(1, 3).forEach(slot -> world.operator(slot).database.loseData(false));
+    replicas
+        .subList(1, 3)
+        .forEach(slot -> world.operator(slot).database.loseData(/* wipesDisk= */ false));
     if (call(new Operation.Get(key))
         .equals(StorageResponse.of(new Answer.Found(Optional.empty())))) {
       throw new SimulationException(
@@ -113,7 +115,8 @@ public final class VerifiedEndings {
     world.network.cut(Links.CLIENTS, replicas.getLast());
     for (int read = 0; read < TIMED_READS; read++) {
       long beginNanos = world.nowNanos();
-      var _ = call(new Operation.Get(storeNewField(Bytes.utf8("half finished"), 3)));
+      var _ =
+          call(new Operation.Get(storeNewField(Bytes.utf8("half finished"), /* holderCount= */ 3)));
       if (world.nowNanos() - beginNanos < World.SECOND) {
         return;
       }
@@ -125,8 +128,8 @@ public final class VerifiedEndings {
   private void scanLargeValues() {
     int maxBytes = PageLimits.DEFAULT.maxBytes();
     Bytes value = Bytes.wrap(new byte[maxBytes / 2 + 1]);
-    var _ = storeNewField(value, 4);
-    var _ = storeNewField(value, 4);
+    var _ = storeNewField(value, /* holderCount= */ 4);
+    var _ = storeNewField(value, /* holderCount= */ 4);
     if (call(new Operation.HScan(MAP, 100, Optional.empty()))
             instanceof StorageResponse.Succeeded(Answer.Page(MapPage page), _)
         && page.entries().stream().mapToInt(entry -> entry.record().value().size()).sum()

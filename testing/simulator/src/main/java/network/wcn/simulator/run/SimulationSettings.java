@@ -41,7 +41,20 @@ public record SimulationSettings(
     int mistakePercent) {
   /** 16 simulated seconds with all faults enabled, spread over some idle days. */
   public static final SimulationSettings DEFAULT =
-      new SimulationSettings(7, 6, 3, 6, 5, 3, 3, 16, 72, 25, 50, 50, 15);
+      new SimulationSettings(
+          /* operators= */ 7,
+          /* clients= */ 6,
+          /* keys= */ 3,
+          /* fields= */ 6,
+          /* equalVersionPercent= */ 5,
+          /* lossPercent= */ 3,
+          /* duplicatePercent= */ 3,
+          /* faultSeconds= */ 16,
+          /* maxPauseHours= */ 72,
+          /* rarePercent= */ 25,
+          /* placedPercent= */ 50,
+          /* directPercent= */ 50,
+          /* mistakePercent= */ 15);
 
   /** Returns these settings with regions in {@code percent} of the networks. */
   public SimulationSettings withPlacedPercent(int percent) {

@@ -187,7 +187,7 @@ public final class CounterWorkload {
     }
 
     void increment(Runnable then) {
-      attempt(new Turn(client.nextVersion(KEY), 0), 1, then);
+      attempt(new Turn(client.nextVersion(KEY), /* holdMillis= */ 0), 1, then);
     }
 
     private void attempt(Turn turn, int number, Runnable then) {

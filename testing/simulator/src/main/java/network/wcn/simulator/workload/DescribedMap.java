@@ -68,7 +68,8 @@ final class DescribedMap {
                 in.getInt(),
                 in.getLong());
           })
-          .orElse(new Description(Link.FIRST, Link.FIRST, 0, 0));
+          .orElse(
+              new Description(Link.FIRST, Link.FIRST, /* fieldCount= */ 0, /* expiryMillis= */ 0));
     }
 
     Bytes bytes() {
@@ -102,7 +103,8 @@ final class DescribedMap {
   List<Operation.Write> legacyWrites(long nowUnixMillis) {
     Expiration expiration = Expiration.ofUnixMillis(nowUnixMillis + Duration.ofDays(20).toMillis());
     RecordVersion version = new RecordVersion(nowUnixMillis * 1_000);
-    Description description = new Description(Link.FIRST, Link.FIRST, 2, expiration.unixMillis());
+    Description description =
+        new Description(Link.FIRST, Link.FIRST, /* fieldCount= */ 2, expiration.unixMillis());
     RecordKey single = new RecordKey.Single(key.namespace(), key.key());
     return List.of(
         new Operation.Set(LegacyTtl.noteOf(key), Bytes.empty(), expiration, version),

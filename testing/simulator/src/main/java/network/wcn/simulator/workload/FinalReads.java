@@ -25,7 +25,7 @@ public record FinalReads(Workload workload, History history, SimulationSettings 
   private static final int PAGE_SIZE = 3;
 
   public void read(Scenario.ReadKind readKind) {
-    read(readKind, _ -> true, Guarantee.ANSWERS_COME_IN_TIME);
+    read(readKind, /* shards= */ _ -> true, Guarantee.ANSWERS_COME_IN_TIME);
   }
 
   /** Reads the keys of some shards; a read that fails violates {@code guarantee}. */

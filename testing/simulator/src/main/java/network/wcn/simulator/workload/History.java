@@ -176,7 +176,9 @@ public final class History {
     boolean wasNeverWritten =
         seen.isPresent()
             && !recordHistory.isRevived(seen.get())
-            && recordHistory.findMatchingRecord(seen.get(), known, false, window).isEmpty();
+            && recordHistory
+                .findMatchingRecord(seen.get(), known, /* strict= */ false, window)
+                .isEmpty();
     Guarantee broken =
         wasNeverWritten
             ? Guarantee.ANSWERS_ARE_VALID
@@ -271,7 +273,7 @@ public final class History {
     if (isMixed) {
       if (seen.isPresent()
           && historyOf(key)
-              .findMatchingRecord(seen.get(), Optional.empty(), false, window)
+              .findMatchingRecord(seen.get(), Optional.empty(), /* strict= */ false, window)
               .isEmpty()) {
         throw new SimulationException(
             Guarantee.ANSWERS_ARE_VALID, "a page shows " + seen + " at " + key + ": never written");

@@ -252,7 +252,7 @@ public final class KeyWorkload {
       Supplier<Link> written,
       Consumer<Answer.Decided.Outcome> then) {
     if (draft.isEmpty()) {
-      recordOutcome(false, "the read of an update");
+      recordOutcome(/* isAnswered= */ false, "the read of an update");
       then.accept(Answer.Decided.Outcome.CONFLICT);
       return;
     }
@@ -275,7 +275,7 @@ public final class KeyWorkload {
         new Operation.Get(key),
         read -> {
           if (!(read instanceof ClientResult.Answered(Answer.Found(var found)))) {
-            recordOutcome(false, "a plain read");
+            recordOutcome(/* isAnswered= */ false, "a plain read");
             then.run();
             return;
           }

@@ -133,7 +133,7 @@ public final class VerifiedClient {
    */
   public void run(
       Operation operation, Consumer<Operation.Set> onWrite, Consumer<StorageResponse> onEnd) {
-    new Attempt(operation, 1, onWrite, onEnd).begin();
+    new Attempt(operation, /* attemptNumber= */ 1, onWrite, onEnd).begin();
   }
 
   private final class Attempt {

@@ -187,7 +187,7 @@ public final class LyingOperator {
   /** Replaces the contents of the liar's database, which other nodes copy and compare. */
   public void tamperWithDatabase() {
     SimulatedStore store = world.operator(slot).database.store;
-    store.delete(_ -> true);
+    store.delete(/* filter= */ _ -> true);
     Lie lie = nextLie();
     for (RecordKey key : seenWrites.keySet()) {
       claimedRecord(key, lie)

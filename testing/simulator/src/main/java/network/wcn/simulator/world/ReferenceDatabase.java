@@ -33,7 +33,9 @@ final class ReferenceDatabase {
               .incoming()
               .<ReplicaStep>map(record ->
                   new ReplicaStep.Commit(
-                      new ReplicaRequest.Write(write, true), write.recordKey(), record))
+                      new ReplicaRequest.Write(write, /* allowsLongLifetime= */ true),
+                      write.recordKey(),
+                      record))
               .orElse(new ReplicaStep.Respond(StorageResponse.of(Answer.Done.INSTANCE)));
       case Operation.Read _, Operation.Extension _ ->
           new ReplicaStep.Respond(ReplicaMessages.NOT_UNDERSTOOD);

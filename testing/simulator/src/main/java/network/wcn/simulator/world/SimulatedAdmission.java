@@ -23,7 +23,11 @@ final class SimulatedAdmission {
 
   /** Clients that the contract lists may use the shared namespace. There are no tokens. */
   private static final ClientRights RIGHTS =
-      new ClientRights("simulated", true, _ -> false, _ -> false);
+      new ClientRights(
+          "simulated",
+          /* allowsSharedNamespace= */ true,
+          /* isListedByNode= */ _ -> false,
+          /* isRevoked= */ _ -> false);
 
   private final World world;
   private final SimulatedNode node;
@@ -71,7 +75,7 @@ final class SimulatedAdmission {
             OperationCost.of(operation), cost -> new AdmissionQueue<>(cost, world.nowNanos()));
     Call call = new Call(connection, verdict, answer);
     if (queue.admit(connection, call, world.nowNanos())) {
-      start(queue, call, false);
+      start(queue, call, /* hasWaited= */ false);
     }
     scheduleCheckIfNeeded();
   }
@@ -94,7 +98,7 @@ final class SimulatedAdmission {
 
   private void carryOut(AdmissionQueue<Object, Call> queue, AdmissionQueue.Decision<Call> next) {
     if (next.isAdmitted()) {
-      start(queue, next.operation(), true);
+      start(queue, next.operation(), /* hasWaited= */ true);
     } else {
       next.operation().answer().accept(StorageResponse.of(AdmissionQueue.OVERLOADED));
     }

@@ -126,7 +126,8 @@ public final class SimulatedChain {
     }
     // All placements ask for the same strategy number, so that numbers get reused.
     KeyspaceProposal proposal =
-        KeyspaceProposal.of(view(), dataReader().settings(view().settings()), placement, 0);
+        KeyspaceProposal.of(
+            view(), dataReader().settings(view().settings()), placement, /* fingerprint= */ 0);
     placements.add(proposal.settings().placements());
     return List.of(
         new ContractCall.UpdateSettings(latestSettings()),
@@ -276,7 +277,12 @@ public final class SimulatedChain {
       for (int node = 0; node < NodeOperator.MIN_NODES; node++) {
         PeerId peer = SimulatedChain.peer(slot, node);
         nodes.add(
-            new NodeEndpoint(peer, new Ipv4Address(slot), Optional.empty(), 3010 + node, 3012));
+            new NodeEndpoint(
+                peer,
+                new Ipv4Address(slot),
+                Optional.empty(),
+                3010 + node,
+                /* secondaryPort= */ 3012));
       }
       return new NodeOperator(
           entry.id(), "operator " + slot, nodes, List.of(AuthorizedClient.of(CLIENT)));
@@ -289,9 +295,9 @@ public final class SimulatedChain {
           settings.minOperators(),
           Duration.ofSeconds(propagationSeconds),
           Duration.ofNanos(Clocks.SKEW_NANOS),
-          10,
-          0,
-          0,
+          /* migrationConcurrency= */ 10,
+          /* migrationTxBytesPerSecond= */ 0,
+          /* migrationRxBytesPerSecond= */ 0,
           placements.get(settings.extra().at(0)),
           allowsVerifiedNamespaces,
           maxTtl);

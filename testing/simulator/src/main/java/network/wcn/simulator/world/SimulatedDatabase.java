@@ -112,7 +112,7 @@ public final class SimulatedDatabase {
             store,
             world.kind == World.Kind.KEYS ? ATOMIC_KEY_PAGES : SMALL_PAGES,
             () -> replica.unreadableShards(),
-            () -> false,
+            /* isOverdue= */ () -> false,
             this::origin,
             () -> gc.status().gcHorizonSeconds());
     this.handler = new ReplicaHandler(reads, () -> replica.missing());
@@ -144,7 +144,7 @@ public final class SimulatedDatabase {
   private final class IdentityFile implements DatabaseInstance.Disk {
     @Override
     public void markIncomplete() {
-      loseData(false);
+      loseData(/* wipesDisk= */ false);
     }
 
     @Override
@@ -187,7 +187,8 @@ public final class SimulatedDatabase {
 
   /** Returns a copy of the database's directory, as a disk snapshot would. */
   public SimulatedDirectory snapshot() {
-    return new SimulatedDirectory(export(_ -> true), replica, transferRecord, identity);
+    return new SimulatedDirectory(
+        export(/* filter= */ _ -> true), replica, transferRecord, identity);
   }
 
   public void restartOn(SimulatedDirectory directory) {
@@ -209,7 +210,7 @@ public final class SimulatedDatabase {
   }
 
   private void replaceBy(SimulatedDirectory directory) {
-    store.delete(_ -> true);
+    store.delete(/* filter= */ _ -> true);
     loadIgnoringSpace(directory.records());
     replica = directory.replica();
     transferRecord = directory.transferRecord();
@@ -307,7 +308,8 @@ public final class SimulatedDatabase {
         QueuedKeyRead queued = new QueuedKeyRead(request, reads, unixMillis());
         afterSync(() -> answer.accept(decide(queued)));
       }
-      case ReplicaStep.Read read -> answer.accept(read.answer(store, () -> false, unixMillis()));
+      case ReplicaStep.Read read ->
+          answer.accept(read.answer(store, /* isOverdue= */ () -> false, unixMillis()));
       case ReplicaStep.ScanKeys scan ->
           answer.accept(scan.answer(KeyScan.Records.of(store.content())));
       case ReplicaStep.Commit(var request, var key, var record) -> {
@@ -475,7 +477,7 @@ public final class SimulatedDatabase {
    */
   public void loseData(boolean wipesDisk) {
     if (wipesDisk) {
-      store.delete(_ -> true);
+      store.delete(/* filter= */ _ -> true);
       transferRecord = Optional.empty();
     }
     recordCopy();

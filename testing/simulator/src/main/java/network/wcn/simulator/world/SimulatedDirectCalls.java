@@ -89,7 +89,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
                       (node, _, reply) -> node.serveDirectly(direct, reply),
                       whenEnded);
                 },
-                () -> true,
+                /* isAlive= */ () -> true,
                 response -> {
                   routing.onResult(response, world.nowNanos());
                   world.directAnswers += response instanceof StorageResponse.Succeeded ? 1 : 0;

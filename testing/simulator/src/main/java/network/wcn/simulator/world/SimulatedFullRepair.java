@@ -180,8 +180,8 @@ final class SimulatedFullRepair {
             peerNode.view(),
             node.peer,
             other,
-            false,
-            _ -> true,
+            /* isPrivate= */ false,
+            /* isReachable= */ _ -> true,
             peerNode.clock.unixSeconds())
         .<RepairReply>map(RepairReply.Failed::new)
         .orElseGet(() -> peerNode.database().gc.serve(request, leaseClock));

@@ -104,7 +104,7 @@ public final class SimulatedKeyClient {
         new Operation.ReadKey(selection),
         result -> {
           if (result instanceof ClientResult.Answered(Answer.Snapshot(var snapshot))) {
-            then.accept(new LoadedKey(selection, snapshot, Optional.empty(), false));
+            then.accept(new LoadedKey(selection, snapshot, Optional.empty(), /* isGuess= */ false));
           } else {
             whenFailed.run();
           }
@@ -180,7 +180,10 @@ public final class SimulatedKeyClient {
         };
     client.run(
         new Operation.UpdateKey(
-            result.condition(), result.change(), update, new Turn(update.time(), 0)),
+            result.condition(),
+            result.change(),
+            update,
+            new Turn(update.time(), /* holdMillis= */ 0)),
         first -> {
           if (first instanceof ClientResult.Answered) {
             finish.accept(first);

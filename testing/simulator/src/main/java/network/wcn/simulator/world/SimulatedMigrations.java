@@ -69,7 +69,8 @@ final class SimulatedMigrations {
 
   private MigrationDriver newDriver() {
     OperatorId operator = SimulatedChain.id(node.slot);
-    return new MigrationDriver(self, true, view -> view.slotOf(operator), scope);
+    return new MigrationDriver(
+        self, /* hasSigningKey= */ true, view -> view.slotOf(operator), scope);
   }
 
   /** Starts over after the node has started. Only the progress saved in the database survives. */
@@ -145,7 +146,9 @@ final class SimulatedMigrations {
             driver.recordSaved(node.clock.unixNanos());
           });
       case MigrationEffect.ConfirmView _ ->
-          runLater(50, () -> driver.viewChecked(node.viewEvidence(), node.clock.unixNanos()));
+          runLater(
+              /* maxMillis= */ 50,
+              () -> driver.viewChecked(node.viewEvidence(), node.clock.unixNanos()));
       case MigrationEffect.Announce(List<ShardChange> changes) ->
           runInDatabase(() -> {
             changes.forEach(node.database()::reassign);
@@ -157,7 +160,7 @@ final class SimulatedMigrations {
             driver.shardsDropped(node.clock.unixNanos());
           });
       case MigrationEffect.Complete(long migration, ShardChange arrival) ->
-          runLater(300, () -> complete(migration, arrival));
+          runLater(/* maxMillis= */ 300, () -> complete(migration, arrival));
 
       case MigrationEffect.Copy copy -> new Copy(copy).next();
       case MigrationEffect.Probe probe ->
@@ -210,10 +213,11 @@ final class SimulatedMigrations {
       Consumer<Finding> onResult,
       BiConsumer<String, TransferSchedule.FailureKind> onFailure) {
     runLater(
-        100,
+        /* maxMillis= */ 100,
         () -> {
           Optional<Refusal> refusal =
-              refusalOfExport(probe.source(), probe.shards(), keyspaceVersion, false);
+              refusalOfExport(
+                  probe.source(), probe.shards(), keyspaceVersion, /* allowsIncomplete= */ false);
           if (refusal.isPresent()) {
             TransferSchedule.FailureKind failureKind =
                 TransferSchedule.FailureKind.of(refusal.get());
@@ -250,7 +254,7 @@ final class SimulatedMigrations {
   /** Runs {@code action} in the operator's database, which may be down or fail the call. */
   private void runInDatabase(Runnable action) {
     runLater(
-        50,
+        /* maxMillis= */ 50,
         () -> {
           if (node.mayUseDatabase() && random.nextInt(20) > 0) {
             action.run();
@@ -286,7 +290,7 @@ final class SimulatedMigrations {
 
     void next() {
       if (passes.hasNext()) {
-        runLater(100, () -> read(passes.next()));
+        runLater(/* maxMillis= */ 100, () -> read(passes.next()));
       } else if (hasStoredAll) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"

@@ -111,7 +111,7 @@ public final class SimulatedNode {
           new ReplicaEvent.OwnershipAnswered(
               OwnershipCheck.readOnly(SimulatedChain.NETWORK, Optional.empty()),
               Optional.empty(),
-              true));
+              /* mayServe= */ true));
     }
     migrations.ifPresent(SimulatedMigrations::restart);
   }
@@ -262,7 +262,7 @@ public final class SimulatedNode {
     if (migrations.isEmpty()
         && !replica.acceptsClientWrites()
         && world.operator(slot).nodes.getFirst().replica.acceptsClientWrites()) {
-      on(new ReplicaEvent.NetworkProbed(true));
+      on(new ReplicaEvent.NetworkProbed(/* areWritesSafe= */ true));
     }
     return replica.refusalAtNode(Replica.isClientWrite(request));
   }

@@ -14,7 +14,9 @@ public final class SimulatedOperator {
     this.random = world.splitRandom();
     this.database = new SimulatedDatabase(world, world.scenario.ofReference().contains(slot));
     this.nodes =
-        List.of(new SimulatedNode(world, slot, this, 0), new SimulatedNode(world, slot, this, 1));
+        List.of(
+            new SimulatedNode(world, slot, this, /* nodeIndex= */ 0),
+            new SimulatedNode(world, slot, this, /* nodeIndex= */ 1));
   }
 
   /** Returns a random node that appears to be up to its peers, if there is one. */

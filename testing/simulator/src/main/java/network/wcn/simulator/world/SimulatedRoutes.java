@@ -122,7 +122,7 @@ final class SimulatedRoutes implements ForwardingRoutes<SimulatedConnection> {
     run(
         self.isPresent()
             ? ReplicaCall.ofCoordinator(this, slot, deadlineNanos)
-            : ReplicaCall.ofClient(this, slot, deadlineNanos, 0),
+            : ReplicaCall.ofClient(this, slot, deadlineNanos, /* requestBytes= */ 0),
         delivery,
         reply -> {
           replica.replied(operation, reply, world.nowNanos() - begunNanos);
