@@ -18,7 +18,7 @@ final class CombinedBugs {
               "aRebuildOnAFullDiskEndsBeforeItFreesSpace",
               595,
               "SimulatedMigrations",
-              "isStored &= node.database().load(records);",
+              "hasStoredAll &= node.database().load(records);",
               "if (!node.database().load(records)) { driver.copyPostponed(effect); return; }"),
           bug(
               "aFullDiskRefusesTheDeletesThatItHasMissed",

@@ -8,13 +8,13 @@ import network.wcn.simulator.world.World;
 final class CompareAndSetBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(number)", "? false"),
+          bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(ballot)", "? false"),
           bug(
               "oneBallotIsPromisedTwice",
               19,
               "Acceptor",
-              "!number.isAfter(promised)",
-              "promised.isAfter(number)"),
+              "!ballot.isAfter(promised)",
+              "promised.isAfter(ballot)"),
           bug(
               "anyAcceptedLogIsTaken",
               0,

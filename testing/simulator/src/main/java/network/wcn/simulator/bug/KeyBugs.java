@@ -31,15 +31,15 @@ final class KeyBugs {
               "aCompareAndSetIgnoresAnOpenUpdate",
               1,
               "CompareAndSetCoordination",
-              "LogStatus.areSettled(keyLog)",
+              "LogStatus.areSettled(keyLogStatuses)",
               "true"),
           bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
               1,
               "KeyDecision",
-              "Math.max(base, floor.micros())",
-              "base"),
+              "Math.max(currentMicros, rangeFloor.micros())",
+              "currentMicros"),
           bug(
                   "aReadOvertakesALocalUpdate",
                   33,

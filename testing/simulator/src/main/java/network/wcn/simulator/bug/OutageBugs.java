@@ -25,7 +25,7 @@ final class OutageBugs {
               9,
               "TransferTask",
               "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)",
-              "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos) || count(slot -> sources.apply(slot).isAway()) > 0"),
+              "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos) || countSources(slot -> sources.apply(slot).isUnavailable()) > 0"),
           bug(
               "aReleaseIsAdvisedTooEarly",
               9,
