@@ -19,7 +19,7 @@ public final class ReadPlanner {
   private static final long COLD_REPLICA_NANOS = 30_000_000;
 
   /** Makes Paxos ballots ask the same majority each time, and never all replicas at once. */
-  private static final IntSupplier FIXED_TURN = () -> 1;
+  private static final int FIXED_TURN = 1;
 
   private ReadPlanner() {}
 
@@ -32,10 +32,11 @@ public final class ReadPlanner {
   public static ReadPlan plan(
       Operation operation, List<Integer> replicas, Routes<?> routes, IntSupplier nextTurn) {
     if (operation instanceof Operation.CompareAndSet conditional) {
-      return plan(new Operation.GetExp(conditional.recordKey()), replicas, routes, FIXED_TURN);
+      return plan(
+          new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> FIXED_TURN);
     }
     if (operation instanceof Operation.OfKey atomic) {
-      IntSupplier turn = atomic.isConditional() ? FIXED_TURN : nextTurn;
+      IntSupplier turn = atomic.isConditional() ? () -> FIXED_TURN : nextTurn;
       return plan(ReadLatency.comparableTo(atomic), replicas, routes, turn);
     }
     if (!(operation instanceof Operation.Read read)) {
