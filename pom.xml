@@ -15,6 +15,7 @@
     <module>testing/harness</module>
     <module>core-domain</module>
     <module>core-domain/staking</module>
+    <module>core-domain/relay</module>
     <module>ports</module>
     <module>testing/anvil</module>
     <module>wire-format</module>
@@ -180,6 +181,11 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-core-staking</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-core-relay</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

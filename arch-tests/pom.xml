@@ -29,6 +29,10 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-core-relay</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-ports</artifactId>
     </dependency>
     <dependency>

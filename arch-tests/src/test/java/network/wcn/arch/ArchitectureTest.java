@@ -2,6 +2,7 @@ package network.wcn.arch;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -14,14 +15,13 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import network.wcn.app.base.lifecycle.EntryPoint;
-import network.wcn.client.AttemptObserver;
 import network.wcn.client.ClientNode;
 import network.wcn.client.KeyPage;
 import network.wcn.client.NodeFailure;
 import network.wcn.client.OperationException;
+import network.wcn.client.OperationFailed;
 import network.wcn.client.RequestId;
 import network.wcn.client.RouteCounts;
-import network.wcn.client.Updated;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -40,6 +40,20 @@ class ArchitectureTest {
           .withImportOption(location -> !location.contains("/domain/identity/SecretKey.class"))
           .importPackages("network.wcn");
 
+  /**
+   * The values and exceptions that the client's internals create for the application. They were
+   * released in the facade's package and cannot move. Internal copies of them would only add
+   * conversions.
+   */
+  private static final Class<?>[] CLIENT_VALUE_TYPES = {
+    ClientNode.class,
+    KeyPage.class,
+    NodeFailure.class,
+    OperationException.class,
+    RequestId.class,
+    RouteCounts.class
+  };
+
   @Test
   void theDomainKnowsTheJdkAndOneHashLibrary() {
     ArchitectureRules.knowsOnly(
@@ -55,6 +69,9 @@ class ArchitectureTest {
   @Test
   void theRelaysRulesArePureAndItsHistoriesCanBeReplayed() {
     ArchitectureRules.isPure("network.wcn.relay.rules..").check(PROJECT);
+    ArchitectureRules.knowsOnly(
+            "network.wcn.relay.rules..", "network.wcn.relay.rules..", "network.wcn.domain..")
+        .check(PROJECT);
     ArchitectureRules.knowsOnly(
             "network.wcn.relay.delivery..",
             "network.wcn.relay.delivery..",
@@ -283,22 +300,23 @@ class ArchitectureTest {
     }
   }
 
-  /**
-   * The client's internals use its public value types, whose released names share the facade's
-   * package.
-   */
   @Test
   void packagesFormNoCycle() {
-    ArchitectureRules.hasNoCycles(
-            "network.wcn",
-            AttemptObserver.class,
-            ClientNode.class,
-            KeyPage.class,
-            NodeFailure.class,
-            OperationException.class,
-            RequestId.class,
-            RouteCounts.class,
-            Updated.class)
+    ArchitectureRules.hasNoCycles("network.wcn", CLIENT_VALUE_TYPES).check(PROJECT);
+  }
+
+  /**
+   * Shows that the types exempted from the cycle check lead back to no other part of the client.
+   */
+  @Test
+  @SuppressWarnings("deprecation") // OperationFailed is the only subclass of OperationException.
+  void theClientsValueTypesDependOnNothingElseInTheClient() {
+    DescribedPredicate<JavaClass> valueTypes =
+        belongToAnyOf(CLIENT_VALUE_TYPES).or(belongToAnyOf(OperationFailed.class));
+    noClasses()
+        .that(valueTypes)
+        .should()
+        .dependOnClassesThat(resideInAPackage("network.wcn.client..").and(not(valueTypes)))
         .check(PROJECT);
   }
 

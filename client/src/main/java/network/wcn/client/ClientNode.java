@@ -1,13 +1,14 @@
 package network.wcn.client;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
-import network.wcn.client.internal.Addresses;
-import network.wcn.client.internal.NodeFailures;
-import network.wcn.client.internal.Nodes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.identity.StrayKeys;
+import network.wcn.port.rpc.transport.ResolvingTransport;
+import network.wcn.wire.identity.PeerAddresses;
 
 /**
  * A node that a client can connect to, either configured by the application or discovered in the
@@ -42,7 +43,7 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
       return new ClientNode(
           Optional.empty(),
           PeerId.parse(text.substring(0, at)),
-          Addresses.parse(text.substring(at + 1, colon), port));
+          PeerAddresses.parse(text.substring(at + 1, colon), port));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(refusal + ": " + e.getMessage(), e);
     }
@@ -56,12 +57,19 @@ public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketA
    * @throws IllegalArgumentException if either is malformed, or the host has no address
    */
   public static ClientNode of(PeerId peer, String host, int port) {
-    return new ClientNode(Optional.empty(), peer, Addresses.parse(host, port)).resolveOrThrow();
+    return new ClientNode(Optional.empty(), peer, PeerAddresses.parse(host, port)).resolveOrThrow();
   }
 
   private ClientNode resolveOrThrow() {
-    return Nodes.resolve(this)
-        .orElseThrow(() -> new IllegalArgumentException(NodeFailures.unknownHost(this).toString()));
+    if (!address.isUnresolved()) {
+      return this;
+    }
+    List<InetAddress> found = ResolvingTransport.lookUp(address.getHostString());
+    if (found.isEmpty()) {
+      throw new IllegalArgumentException(this + ": the host name cannot be resolved");
+    }
+    return new ClientNode(
+        operator, peer, new InetSocketAddress(found.getFirst(), address.getPort()));
   }
 
   @Override

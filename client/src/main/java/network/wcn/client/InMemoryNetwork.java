@@ -12,7 +12,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import network.wcn.client.internal.Addresses;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -34,6 +33,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.WallClock;
+import network.wcn.wire.identity.PeerAddresses;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
@@ -65,7 +65,7 @@ public final class InMemoryNetwork {
       new ClientNode(
           Optional.of(OperatorId.ZERO),
           SecretKey.random().peerId(),
-          Addresses.parse("127.0.0.1", 1));
+          PeerAddresses.parse("127.0.0.1", 1));
 
   private final AtomicLong unixMicros = new AtomicLong(WallClock.system().unixMicros());
   private volatile boolean isAvailable = true;

@@ -15,10 +15,10 @@ import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.operation.NamespaceOperations;
 import network.wcn.client.internal.operation.OperationSender;
-import network.wcn.client.internal.operation.UpdateQueues;
 import network.wcn.client.internal.operation.UpdateRounds;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
@@ -133,14 +133,16 @@ public final class RecordHandle {
           CompletableFuture.supplyAsync(
               () -> writeOnce(expected, change, requestId.get()), Futures.CALLBACKS));
     }
-    UpdateQueues.Rule rule =
+    CombinedUpdate.UpdateFunction nextRecord =
         (stored, unused) ->
             stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
-    return await(
-        operations.update(
-            key,
-            new UpdateQueues.Step(
-                rule, expected, /* needsOwnVersion= */ true, /* isOptimistic= */ false)));
+    CombinedUpdate.Applied applied =
+        await(
+            operations.update(
+                key,
+                new CombinedUpdate.Step(
+                    nextRecord, expected, /* needsOwnVersion= */ true, /* isOptimistic= */ false)));
+    return new Updated(applied.before(), applied.after());
   }
 
   private Updated writeOnce(Optional<RecordVersion> expected, Change change, RequestId id) {
@@ -212,7 +214,7 @@ public final class RecordHandle {
       throw new IllegalStateException(
           "an update may take several requests; use setIfVersion with a request ID");
     }
-    UpdateQueues.Rule rule =
+    CombinedUpdate.UpdateFunction nextRecord =
         (stored, isMap) ->
             apply(
                 Objects.requireNonNull(
@@ -222,8 +224,8 @@ public final class RecordHandle {
     return operations
         .update(
             key,
-            new UpdateQueues.Step(
-                rule, Optional.empty(), /* needsOwnVersion= */ false, isOptimistic))
+            new CombinedUpdate.Step(
+                nextRecord, Optional.empty(), /* needsOwnVersion= */ false, isOptimistic))
         .thenApply(stored -> new Updated(decrypt(stored.before()), decrypt(stored.after())));
   }
 

@@ -314,7 +314,7 @@ public final class WcnClientBuilder {
                 ignored,
                 preferred,
                 encryption,
-                observer,
+                observer.map(given -> given::attempted),
                 maxConcurrentOperations,
                 directCalls,
                 sharedSignatures),

@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.wcn.client.internal.Addresses;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
@@ -36,6 +35,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.wire.identity.PeerAddresses;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ClusterStreamItem;
 import network.wcn.wire.onchain.OperatorDataCodec;
@@ -257,7 +257,7 @@ class ClusterFollowingTest {
   }
 
   private static InetSocketAddress address(OperatorId operator, int node) {
-    return Addresses.parse("10.1." + lastByte(operator) + "." + node, 3010);
+    return PeerAddresses.parse("10.1." + lastByte(operator) + "." + node, 3010);
   }
 
   private static int lastByte(OperatorId operator) {

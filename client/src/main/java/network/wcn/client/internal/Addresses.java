@@ -9,45 +9,17 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import network.wcn.client.ClientNode;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.identity.StrayKeys;
-import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.PeerAddresses;
 
 /** Builds the socket address that a client connects to from a node's host and port. */
 public final class Addresses {
-  /**
-   * Matches hosts whose last label is a number. They must be full IPv4 addresses, because the JDK
-   * would also read "10.1" and "0x7f.1" as addresses.
-   */
-  private static final Pattern NUMERIC = Pattern.compile("(.*\\.)?\\d+\\.?");
-
-  private static final Pattern HOST_NAME = Pattern.compile("[\\w-]+(\\.[\\w-]+)*\\.?");
-
   private Addresses() {}
-
-  /** Reads an IPv4 address or a host name; a name stays unresolved. */
-  public static InetSocketAddress parse(String host, int port) {
-    if (NUMERIC.matcher(host).matches()) {
-      return of(Ipv4Address.parse(host), port);
-    }
-    if (!HOST_NAME.matcher(host).matches()) {
-      throw new IllegalArgumentException(
-          "a host must be a name or an IPv4 address (IPv6 needs a name), got \""
-              + StrayKeys.hide(host)
-              + "\"");
-    }
-    return InetSocketAddress.createUnresolved(host, checked(port));
-  }
-
-  public static InetSocketAddress of(Ipv4Address address, int port) {
-    return new InetSocketAddress(address.toString(), checked(port));
-  }
 
   /**
    * Returns the address of a listed node's primary port; unresolved if the node has a host name.
@@ -55,8 +27,8 @@ public final class Addresses {
   public static InetSocketAddress of(NodeEndpoint node, Map<PeerId, String> hostNames) {
     String name = hostNames.get(node.peerId());
     return name == null
-        ? of(node.address(), node.primaryPort())
-        : InetSocketAddress.createUnresolved(name, checked(node.primaryPort()));
+        ? PeerAddresses.of(node.address(), node.primaryPort())
+        : PeerAddresses.unresolved(name, node.primaryPort());
   }
 
   /** Wraps a transport, so that it resolves host names and follows DNS changes. */
@@ -86,12 +58,5 @@ public final class Addresses {
     Map<ClientNode, List<InetAddress>> found = new LinkedHashMap<>();
     lookups.forEach((node, lookup) -> found.put(node, lookup.join()));
     return found;
-  }
-
-  private static int checked(int port) {
-    if (port < 1 || port > 65_535) {
-      throw new IllegalArgumentException("a port must be 1 to 65535, got " + port);
-    }
-    return port;
   }
 }

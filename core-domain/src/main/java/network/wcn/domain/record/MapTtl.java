@@ -1,7 +1,6 @@
 package network.wcn.domain.record;
 
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import network.wcn.domain.Bytes;
 
 /**
@@ -51,16 +50,32 @@ public final class MapTtl {
   }
 
   /**
-   * Returns whether a field takes the new expiration when that of its map changes.
-   *
-   * @param hasOwnTtl whether the field was given its expiration individually; evaluated last,
-   *     because it costs a read
+   * Returns whether a field takes the map's new expiration even if it {@linkplain #hasOwnTtl has
+   * its own TTL}. That is the case if it would outlive the map, or was to expire with it. A field
+   * without its own TTL always takes the new expiration.
    */
-  public static boolean follows(
-      Expiration fieldExpiration, Expiration from, Expiration to, BooleanSupplier hasOwnTtl) {
-    return fieldExpiration.isLaterThan(to)
-        || fieldExpiration.equals(from)
-        || !hasOwnTtl.getAsBoolean();
+  public static boolean overridesOwnTtl(
+      Expiration fieldExpiration, Expiration from, Expiration to) {
+    return fieldExpiration.isLaterThan(to) || fieldExpiration.equals(from);
+  }
+
+  /**
+   * Returns whether a field has its own TTL. A marker outlives a replaced field, so it counts only
+   * if their expirations are equal.
+   *
+   * @param markerExpiration empty if the field has no marker
+   */
+  public static boolean hasOwnTtl(
+      Expiration fieldExpiration, Optional<Expiration> markerExpiration) {
+    return fieldExpiration.isExplicit() && markerExpiration.equals(Optional.of(fieldExpiration));
+  }
+
+  /**
+   * Returns whether an expiration must be kept in a note: it was set explicitly, and has not
+   * passed.
+   */
+  public static boolean needsNote(Expiration expiration, long nowUnixMillis) {
+    return expiration.isExplicit() && expiration.unixMillis() > nowUnixMillis;
   }
 
   /**

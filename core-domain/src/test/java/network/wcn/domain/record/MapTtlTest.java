@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MapTtlTest {
@@ -35,10 +36,25 @@ class MapTtlTest {
 
   @Test
   void onlyAnEarlierTtlOfItsOwnKeepsAFieldFromFollowingItsMap() {
-    assertFalse(MapTtl.follows(EARLY, MIDDLE, LATE, () -> true));
-    assertTrue(MapTtl.follows(EARLY, MIDDLE, LATE, () -> false));
-    assertTrue(MapTtl.follows(MIDDLE, MIDDLE, LATE, () -> true));
-    assertTrue(MapTtl.follows(MIDDLE, LATE, EARLY, () -> true));
+    assertFalse(MapTtl.overridesOwnTtl(EARLY, MIDDLE, LATE));
+    assertTrue(MapTtl.overridesOwnTtl(MIDDLE, MIDDLE, LATE));
+    assertTrue(MapTtl.overridesOwnTtl(MIDDLE, LATE, EARLY));
+  }
+
+  @Test
+  void theMarkerOfAReplacedFieldDoesNotCount() {
+    assertTrue(MapTtl.hasOwnTtl(EARLY, Optional.of(EARLY)));
+    assertFalse(MapTtl.hasOwnTtl(MIDDLE, Optional.of(EARLY)));
+    assertFalse(MapTtl.hasOwnTtl(EARLY, Optional.empty()));
+    assertFalse(MapTtl.hasOwnTtl(NEVER, Optional.of(NEVER)));
+  }
+
+  @Test
+  void onlyAnExplicitExpirationInTheFutureNeedsANote() {
+    assertTrue(MapTtl.needsNote(EARLY, 10_199));
+    assertFalse(MapTtl.needsNote(EARLY, 10_200));
+    assertFalse(MapTtl.needsNote(ofDefault(20), 0));
+    assertFalse(MapTtl.needsNote(NEVER, 0));
   }
 
   @Test

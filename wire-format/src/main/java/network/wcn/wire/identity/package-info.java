@@ -1,5 +1,6 @@
 /**
- * Ed25519 keys and signatures for peer IDs and namespaces, and the checksums of account addresses.
+ * Ed25519 keys and signatures for peer IDs and namespaces, the checksums of account addresses, and
+ * the socket addresses of peers.
  *
  * <p>Start at {@link network.wcn.wire.identity.SecretKey}.
  */

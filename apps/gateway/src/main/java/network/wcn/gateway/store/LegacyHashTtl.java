@@ -104,7 +104,7 @@ public final class LegacyHashTtl {
 
   private Pipeline writeOfNote(Expiration expiration) {
     Pipeline call = store.records().pipeline();
-    if (needsRecord(expiration)) {
+    if (needsNote(expiration)) {
       call.set(note, Bytes.empty(), expiration);
     } else {
       call.del(note);
@@ -112,8 +112,8 @@ public final class LegacyHashTtl {
     return call;
   }
 
-  private boolean needsRecord(Expiration expiration) {
-    return expiration.isExplicit() && !store.isPast(expiration);
+  private boolean needsNote(Expiration expiration) {
+    return MapTtl.needsNote(expiration, store.nowUnixMillis());
   }
 
   /** Changes the TTL of a hash that exists; {@code from} is the result of {@link #readToChange}. */
@@ -151,7 +151,7 @@ public final class LegacyHashTtl {
               name ->
                   hash.field(name)
                       .expiration()
-                      .filter(old -> follows(name, old, used, latest))
+                      .filter(old -> takesNewTtl(name, old, used, latest))
                       .ifPresent(_ -> hash.field(name).expire(latest)));
           return store.records().pipeline();
         });
@@ -183,7 +183,8 @@ public final class LegacyHashTtl {
           List<Boolean> following =
               hasMarks.get()
                   ? Store.inParallel(
-                      page, entry -> follows(entry.field(), entry.record().expiration(), from, to))
+                      page,
+                      entry -> takesNewTtl(entry.field(), entry.record().expiration(), from, to))
                   : Collections.nCopies(page.size(), true);
           IntStream.range(0, page.size())
               .filter(following::get)
@@ -192,23 +193,21 @@ public final class LegacyHashTtl {
         });
   }
 
-  private boolean follows(Bytes name, Expiration fieldExpiration, Expiration from, Expiration to) {
-    return MapTtl.follows(fieldExpiration, from, to, () -> isOwnTtl(name, fieldExpiration));
+  private boolean takesNewTtl(
+      Bytes name, Expiration fieldExpiration, Expiration from, Expiration to) {
+    return MapTtl.overridesOwnTtl(fieldExpiration, from, to) || !isOwnTtl(name, fieldExpiration);
   }
 
   /** Notes that a field has been given a TTL of its own. */
   void markOwnTtl(Bytes name, Expiration expiration) {
-    if (needsRecord(expiration)) {
+    if (needsNote(expiration)) {
       store.records().at(noteKey, name).set(Bytes.empty(), expiration);
     }
   }
 
-  /**
-   * Returns whether a field has its own TTL. A mark outlives a replaced field, so it counts only if
-   * their expirations are equal.
-   */
+  /** Returns whether a field has its own TTL. Reads its mark only if its expiration is explicit. */
   boolean isOwnTtl(Bytes name, Expiration fieldExpiration) {
     return fieldExpiration.isExplicit()
-        && store.records().hgetExp(noteKey, name).equals(Optional.of(fieldExpiration));
+        && MapTtl.hasOwnTtl(fieldExpiration, store.records().hgetExp(noteKey, name));
   }
 }

@@ -39,7 +39,7 @@ final class KeyRounds {
   private Optional<Turn> turn = Optional.empty();
 
   /** The parts of the key that the previous, failed attempt needed. */
-  private Wanted learned = Wanted.NOTHING;
+  private Wanted previouslyNeeded = Wanted.NOTHING;
 
   KeyRounds(MapKey key, UpdateQueues queues, Ticker ticker) {
     this.key = key;
@@ -54,7 +54,7 @@ final class KeyRounds {
     try {
       return attempt(steps).stream().map(CompletableFuture::completedFuture).toList();
     } catch (KeyTooLargeException e) {
-      learned = Wanted.NOTHING;
+      previouslyNeeded = Wanted.NOTHING;
       return steps.size() == 1
           ? List.of(CompletableFuture.failedFuture(e))
           : run(steps.subList(0, steps.size() / 2));
@@ -90,24 +90,24 @@ final class KeyRounds {
           && tryStoreGuess(operations, guess.get(), run)) {
         return run.outcomes();
       }
-      learned = run.missing().orElseGet(run.draft()::used);
+      previouslyNeeded = run.missing().orElseGet(run.draft()::used);
     }
     long startNanos = ticker.nanos();
-    Wanted wanted = Wanted.allOf(steps.stream().map(Step::wanted).toList()).and(learned);
+    Wanted wanted = Wanted.allOf(steps.stream().map(Step::wanted).toList()).and(previouslyNeeded);
     KeyLoader.Loaded read = loader.load(wanted, functions);
     Optional<Turn> claimed = turn;
     turn = Optional.empty();
-    learned = Wanted.NOTHING;
+    previouslyNeeded = Wanted.NOTHING;
     if (!read.run().draft().isChanged()) {
       return read.run().outcomes();
     }
     UpdateId id = nextId(operations);
-    Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
-    if (store(operations, read.run(), id, own)) {
+    Turn ownTurn = claimed.orElseGet(() -> new Turn(id.time(), 0));
+    if (store(operations, read.run(), id, ownTurn)) {
       return read.run().outcomes();
     }
-    turn = Optional.of(own.afterLoss(ticker.nanos() - startNanos));
-    learned = read.wanted();
+    turn = Optional.of(ownTurn.afterLoss(ticker.nanos() - startNanos));
+    previouslyNeeded = read.wanted();
     return List.of();
   }
 
@@ -132,12 +132,12 @@ final class KeyRounds {
     return queues.nextUpdateId(operations.clock().nextVersion(operations.single(key.key())));
   }
 
-  private boolean store(NamespaceOperations operations, DraftRun run, UpdateId id, Turn own) {
+  private boolean store(NamespaceOperations operations, DraftRun run, UpdateId id, Turn ownTurn) {
     KeyDraft.Result result = run.draft().result();
     recent.put(key, Optional.empty());
     if (!operations
         .sender()
-        .decide(new Operation.UpdateKey(result.condition(), result.change(), id, own))) {
+        .decide(new Operation.UpdateKey(result.condition(), result.change(), id, ownTurn))) {
       return false;
     }
     recent.put(key, result.after());

@@ -14,11 +14,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.client.KeyPage;
 import network.wcn.client.OperationException;
-import network.wcn.client.Updated;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
@@ -183,7 +183,7 @@ public final class NamespaceOperations {
         .thenAccept(unused -> {});
   }
 
-  public CompletableFuture<Updated> update(RecordKey key, UpdateQueues.Step step) {
+  public CompletableFuture<CombinedUpdate.Applied> update(RecordKey key, CombinedUpdate.Step step) {
     return runner
         .updates()
         .map(queues -> queues.submit(withMajorityReads(), key, step))

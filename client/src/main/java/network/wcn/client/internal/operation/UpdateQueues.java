@@ -2,14 +2,13 @@ package network.wcn.client.internal.operation;
 
 import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import network.wcn.client.Updated;
+import network.wcn.domain.client.CombinedUpdate.Applied;
+import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.client.UnknownOutcomes;
 import network.wcn.domain.draft.DraftRun;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
@@ -22,23 +21,7 @@ import network.wcn.port.time.Ticker;
  */
 public final class UpdateQueues {
 
-  /**
-   * One update. It operates on records in their stored, possibly encrypted, form.
-   *
-   * @param rule returns its argument (no change), empty (delete), or a new record without a version
-   * @param expected if present, the update applies only to this version, whatever the value
-   * @param needsOwnVersion whether its write must not be combined with later updates
-   * @param isOptimistic whether the rule may run on a guess, and needs to know if the key is a map
-   */
-  public record Step(
-      Rule rule, Optional<RecordVersion> expected, boolean needsOwnVersion, boolean isOptimistic) {}
-
-  @FunctionalInterface
-  public interface Rule {
-    Optional<LiveRecord> apply(Optional<LiveRecord> stored, boolean isMap);
-  }
-
-  private final SerialQueues<RecordKey, Step, Updated> records;
+  private final SerialQueues<RecordKey, Step, Applied> records;
   private final SerialQueues<MapKey, KeyRounds.Step, DraftRun.Outcome> keys;
   private final RecentUpdates recent = new RecentUpdates();
   private final RecentKeys recentKeys;
@@ -67,7 +50,7 @@ public final class UpdateQueues {
     return recentKeys;
   }
 
-  CompletableFuture<Updated> submit(NamespaceOperations operations, RecordKey key, Step step) {
+  CompletableFuture<Applied> submit(NamespaceOperations operations, RecordKey key, Step step) {
     return records.submit(key, step, () -> new UpdateRounds(operations, key, recent, ticker)::run);
   }
 

@@ -4,13 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
-import network.wcn.client.Updated;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.client.CombinedUpdate;
+import network.wcn.domain.client.CombinedUpdate.Applied;
+import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
@@ -20,7 +23,6 @@ import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.port.time.Ticker;
 
 /**
@@ -38,14 +40,6 @@ public final class UpdateRounds {
 
   private long startNanos;
 
-  /**
-   * The results of a prefix of the steps. They become valid once {@code state} is stored.
-   *
-   * @param lastWriter the index of the last step that changes the record, or -1
-   */
-  private record Plan(
-      List<CompletableFuture<Updated>> results, Optional<LiveRecord> state, int lastWriter) {}
-
   UpdateRounds(NamespaceOperations operations, RecordKey key, RecentUpdates recent, Ticker ticker) {
     this.operations = operations;
     this.key = key;
@@ -57,36 +51,39 @@ public final class UpdateRounds {
    * Makes one attempt. Returns the completed results of a prefix of {@code steps}, or an empty list
    * after a conflict.
    */
-  List<CompletableFuture<Updated>> run(List<UpdateQueues.Step> steps) {
+  List<CompletableFuture<Applied>> run(List<Step> steps) {
     startNanos = ticker.nanos();
     Optional<RecordVersion> expected = steps.getFirst().expected();
     if (turn.isEmpty() && steps.size() == 1 && expected.isPresent()) {
       Optional<LiveRecord> assumed =
           Optional.of(new LiveRecord(Bytes.empty(), Expiration.NEVER, expected.get()));
       return store(
-          plan(steps, assumed, /* isMap= */ false),
+          CombinedUpdate.of(steps, assumed, /* isMap= */ false),
           new Condition(expected.get(), Optional.empty()),
           this::nextId);
     }
-    return turn.isEmpty() && steps.stream().allMatch(UpdateQueues.Step::isOptimistic)
+    return turn.isEmpty() && steps.stream().allMatch(Step::isOptimistic)
         ? runOnGuess(steps)
         : runOnRead(steps, unused -> {});
   }
 
-  private List<CompletableFuture<Updated>> runOnGuess(List<UpdateQueues.Step> steps) {
+  private List<CompletableFuture<Applied>> runOnGuess(List<Step> steps) {
     Optional<LiveRecord> guess = recent.guess(key, operations.clock().unixMillis());
     if (!recent.trusts(key, guess)) {
       return runOnRead(steps, read -> recent.recordOutcome(guess, guess.equals(read)));
     }
     // Take the ID's timestamp first: the guess must hold from before the steps read the clock.
     RequestId id = nextId();
-    Plan plan = plan(steps, guess, /* isMap= */ false);
-    if (plan.lastWriter < 0) {
+    CombinedUpdate update = CombinedUpdate.of(steps, guess, /* isMap= */ false);
+    if (!update.needsWrite()) {
       return runOnRead(steps, unused -> {}); // Only a write would verify the guess.
     }
     try {
-      List<CompletableFuture<Updated>> results =
-          store(plan, guess.isEmpty() ? Condition.UNUSED : conditionOf(guess), () -> id);
+      List<CompletableFuture<Applied>> results =
+          store(
+              update,
+              guess.isEmpty() ? Condition.UNUSED : CombinedUpdate.unchangedSince(guess),
+              () -> id);
       recent.recordOutcome(guess, !results.isEmpty());
       return results;
     } catch (OperationException e) {
@@ -101,11 +98,10 @@ public final class UpdateRounds {
     }
   }
 
-  private List<CompletableFuture<Updated>> runOnRead(
-      List<UpdateQueues.Step> steps, Consumer<Optional<LiveRecord>> whenRead) {
+  private List<CompletableFuture<Applied>> runOnRead(
+      List<Step> steps, Consumer<Optional<LiveRecord>> whenRead) {
     List<Operation> reads = new ArrayList<>(List.of(new Operation.Get(key)));
-    if (key instanceof RecordKey.Single
-        && steps.stream().anyMatch(UpdateQueues.Step::isOptimistic)) {
+    if (key instanceof RecordKey.Single && steps.stream().anyMatch(Step::isOptimistic)) {
       reads.add(new Operation.HScan(key.namespace(), key.key(), 1, Optional.empty()));
     }
     List<Answer> answers =
@@ -120,77 +116,60 @@ public final class UpdateRounds {
     whenRead.accept(read);
     recent.put(key, exact, recent.acknowledgedId(key));
     return store(
-        plan(steps, exact, ListedKey.lives(answers.getLast())), conditionOf(read), this::nextId);
-  }
-
-  private static Condition conditionOf(Optional<LiveRecord> read) {
-    return read.map(record ->
-            new Condition(record.version(), Optional.of(ReplicaMetadata.hash(record.value()))))
-        .orElse(Condition.ABSENT);
-  }
-
-  private static Plan plan(
-      List<UpdateQueues.Step> steps, Optional<LiveRecord> read, boolean isMap) {
-    List<CompletableFuture<Updated>> results = new ArrayList<>();
-    Optional<LiveRecord> state = read;
-    int lastWriter = -1;
-    for (UpdateQueues.Step step : steps) {
-      CompletableFuture<Updated> result =
-          CompletableFuture.completedFuture(state)
-              .thenApply(before ->
-                  new Updated(before, step.rule().apply(before, isMap && before.isEmpty())));
-      results.add(result);
-      if (!result.isCompletedExceptionally() && result.resultNow().hasChanged()) {
-        state = result.resultNow().after();
-        lastWriter = results.size() - 1;
-        if (step.needsOwnVersion()) {
-          break;
-        }
-      }
-    }
-    return new Plan(results, state, lastWriter);
+        CombinedUpdate.of(steps, exact, ListedKey.lives(answers.getLast())),
+        CombinedUpdate.unchangedSince(read),
+        this::nextId);
   }
 
   private RequestId nextId() {
     return operations.clock().nextRequestId(key);
   }
 
-  private List<CompletableFuture<Updated>> store(
-      Plan plan, Condition condition, Supplier<RequestId> requestId) {
+  private List<CompletableFuture<Applied>> store(
+      CombinedUpdate update, Condition condition, Supplier<RequestId> requestId) {
     Optional<Turn> claimed = turn;
     turn = Optional.empty();
-    if (plan.lastWriter < 0) {
-      return plan.results;
+    if (!update.needsWrite()) {
+      return resultsOf(update);
     }
     RequestId id = requestId.get();
-    Turn own = claimed.orElseGet(() -> new Turn(id.time(), 0));
+    Turn ownTurn = claimed.orElseGet(() -> new Turn(id.time(), 0));
     Optional<RecordVersion> written =
         operations
             .sender()
             .decide(
                 new Operation.Update(
-                    writeOf(key, plan.state, id),
+                    writeOf(key, update.finalRecord(), id),
                     condition,
                     id.random(),
-                    own,
+                    ownTurn,
                     recent.acknowledgedId(key)));
     if (written.isEmpty()) {
       // Finding that the key is in use is a wrong guess, not a lost race.
       turn =
           Optional.of(
               condition.equals(Condition.UNUSED)
-                  ? own
-                  : own.afterLoss(ticker.nanos() - startNanos));
+                  ? ownTurn
+                  : ownTurn.afterLoss(ticker.nanos() - startNanos));
       return List.of();
     }
-    Optional<LiveRecord> stored =
-        plan.state.map(
-            record -> new LiveRecord(record.value(), record.expiration(), written.get()));
-    recent.put(key, stored, condition.holdsOnlyOnce() ? id.random() : 0);
-    plan.results.set(
-        plan.lastWriter,
-        plan.results.get(plan.lastWriter).thenApply(last -> new Updated(last.before(), stored)));
-    return plan.results;
+    CombinedUpdate stored = update.writtenAs(written.get());
+    recent.put(key, stored.finalRecord(), condition.holdsOnlyOnce() ? id.random() : 0);
+    return resultsOf(stored);
+  }
+
+  private static List<CompletableFuture<Applied>> resultsOf(CombinedUpdate update) {
+    return update.outcomes().stream().map(UpdateRounds::toFuture).toList();
+  }
+
+  private static CompletableFuture<Applied> toFuture(CombinedUpdate.Outcome outcome) {
+    return switch (outcome) {
+      case Applied applied -> CompletableFuture.completedFuture(applied);
+      // Unwrapped, a function's CancellationException would mark the future as cancelled.
+      case CombinedUpdate.Failed(Throwable cause) ->
+          CompletableFuture.failedFuture(
+              cause instanceof CompletionException ? cause : new CompletionException(cause));
+    };
   }
 
   public static Operation.Write writeOf(RecordKey key, Optional<LiveRecord> next, RequestId id) {
