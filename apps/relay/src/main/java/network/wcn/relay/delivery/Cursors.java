@@ -28,7 +28,7 @@ final class Cursors {
    * A read must skip this many messages before the advanced cursor is stored. Rereading a few
    * messages is cheaper than a write.
    */
-  private static final int PASSED_MESSAGES_PER_WRITE = 8;
+  private static final int SKIPPED_MESSAGES_PER_WRITE = 8;
 
   private final Context context;
   private final Map<Key, Entry> entries = new HashMap<>();
@@ -42,7 +42,7 @@ final class Cursors {
   /** Returns a client's cursor in a topic. It stays in memory until {@link Entry#release}. */
   Entry acquire(Topic topic, ClientId client) {
     Entry entry = entries.computeIfAbsent(new Key(topic, client), Entry::new);
-    entry.users++;
+    entry.referenceCount++;
     return entry;
   }
 
@@ -65,8 +65,8 @@ final class Cursors {
     /** Receipts that are not stored yet, for messages from 0.4.0 relays, which have no position. */
     private final List<Receipt> receipts = new ArrayList<>(0);
 
-    /** The positions at which recent reads ended as {@link Backlog.End#OVERTAKEN}. */
-    private final List<Position> overtaking = new ArrayList<>(0);
+    /** The positions at which recent reads ended as {@link Backlog.End#GAP}. */
+    private final List<Position> gaps = new ArrayList<>(0);
 
     private Cursor cursor;
 
@@ -78,8 +78,8 @@ final class Cursors {
 
     private boolean isWriting;
     private int unwrittenChanges;
-    private int passedSinceWrite;
-    private int users;
+    private int skippedSinceWrite;
+    private int referenceCount;
 
     private Entry(Key key) {
       this.key = key;
@@ -96,7 +96,7 @@ final class Cursors {
 
     /** Returns the scan for a read that begins now. */
     Backlog newBacklog(int maxMessages) {
-      return new Backlog(cursor, context.nowMicros(), maxMessages, Set.copyOf(overtaking));
+      return new Backlog(cursor, context.nowMicros(), maxMessages, Set.copyOf(gaps));
     }
 
     /**
@@ -106,9 +106,9 @@ final class Cursors {
     List<Message> applyRead(Backlog backlog) {
       cursor = cursor.merge(backlog.cursor());
       isLoaded = true;
-      backlog.overtaking().ifPresentOrElse(overtaking::add, overtaking::clear);
-      passedSinceWrite += backlog.passedCount();
-      if (passedSinceWrite >= PASSED_MESSAGES_PER_WRITE) {
+      backlog.gap().ifPresentOrElse(gaps::add, gaps::clear);
+      skippedSinceWrite += backlog.skippedCount();
+      if (skippedSinceWrite >= SKIPPED_MESSAGES_PER_WRITE) {
         scheduleWrite();
       }
       return backlog.waiting().stream().filter(message -> !cursor.covers(message)).toList();
@@ -135,7 +135,7 @@ final class Cursors {
     }
 
     void release() {
-      if (--users == 0) {
+      if (--referenceCount == 0) {
         write();
       }
     }
@@ -146,14 +146,14 @@ final class Cursors {
         return;
       }
       if (unwrittenChanges == 0) {
-        if (users == 0) {
+        if (referenceCount == 0) {
           entries.remove(key, this);
         }
         return;
       }
       isWriting = true;
       unwrittenChanges = 0;
-      passedSinceWrite = 0;
+      skippedSinceWrite = 0;
       List<Receipt> pendingReceipts = List.copyOf(receipts);
       receipts.clear();
       var _ =
@@ -162,7 +162,7 @@ final class Cursors {
                       .retry(() -> store(pendingReceipts)))
               .thenRun(() -> {
                 isWriting = false;
-                if (users == 0) {
+                if (referenceCount == 0) {
                   write();
                 } else if (unwrittenChanges > 0) {
                   context.timers().after(WRITE_DELAY, this::write);

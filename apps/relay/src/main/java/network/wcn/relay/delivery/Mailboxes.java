@@ -41,7 +41,7 @@ final class Mailboxes {
         .thenCompose(page -> store.scan(topic, page, List.of(backlog)))
         .thenApply(_ -> cursor.applyRead(backlog))
         .thenCompose(found ->
-            backlog.end() == Backlog.End.OVERTAKEN
+            backlog.end() == Backlog.End.GAP
                 ? readWaiting(client, topic)
                 : CompletableFuture.completedFuture(found))
         .whenComplete((_, _) -> cursor.release());

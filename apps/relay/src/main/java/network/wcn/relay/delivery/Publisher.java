@@ -74,9 +74,9 @@ final class Publisher {
    * Fails unless the publications fit into the mailbox. Before refusing, it waits for other relays
    * to store their pending receipts, and checks again.
    *
-   * @param sinceNanos when the request arrived
+   * @param arrivedAtNanos when the request arrived
    */
-  CompletableFuture<Boolean> checkRoom(List<Publication> more, long sinceNanos) {
+  CompletableFuture<Boolean> checkRoom(List<Publication> more, long arrivedAtNanos) {
     int max = context.limits().maxMailboxMessages();
     BooleanSupplier fits = () -> topicCache.hasRoomFor(more, max, context.nowMicros());
     CompletableFuture<?> read =
@@ -86,7 +86,7 @@ final class Publisher {
         return completedFuture(true);
       }
       Duration wait =
-          Cursors.WRITE_DELAY.multipliedBy(2).minusNanos(context.timers().nanos() - sinceNanos);
+          Cursors.WRITE_DELAY.multipliedBy(2).minusNanos(context.timers().nanos() - arrivedAtNanos);
       return context
           .timers()
           .after(wait)

@@ -36,8 +36,8 @@ final class Publishers {
   }
 
   /** Stores publications, in order within each topic. If a limit refuses one, none is stored. */
-  CompletableFuture<?> publish(List<Publication> publications, long sinceNanos) {
-    RequestRetrier retrier = new RequestRetrier(context, sinceNanos);
+  CompletableFuture<?> publish(List<Publication> publications, long arrivedAtNanos) {
+    RequestRetrier retrier = new RequestRetrier(context, arrivedAtNanos);
     Map<Topic, List<Publication>> grouped =
         publications.stream().collect(Collectors.groupingBy(Publication::topic));
     Map<Topic, Publisher> chosen = new HashMap<>();
@@ -46,8 +46,8 @@ final class Publishers {
     return Futures.inParallel(
             grouped.entrySet(),
             each ->
-                retrier.retry(
-                    () -> publisher.apply(each.getKey()).checkRoom(each.getValue(), sinceNanos)))
+                retrier.retry(() ->
+                    publisher.apply(each.getKey()).checkRoom(each.getValue(), arrivedAtNanos)))
         .thenRun(() ->
             context
                 .options()

@@ -18,11 +18,11 @@ final class RequestRetrier {
   private final long deadlineNanos;
 
   /**
-   * @param sinceNanos when the request arrived
+   * @param arrivedAtNanos when the request arrived
    */
-  RequestRetrier(Context context, long sinceNanos) {
+  RequestRetrier(Context context, long arrivedAtNanos) {
     this.timers = context.timers();
-    this.deadlineNanos = sinceNanos + context.options().maxHold().toNanos();
+    this.deadlineNanos = arrivedAtNanos + context.options().maxHold().toNanos();
   }
 
   <T> CompletableFuture<T> retry(Supplier<CompletableFuture<T>> step) {

@@ -63,12 +63,12 @@ public final class Session {
    * Runs a request, and passes its outcome to {@code reply}. The next request that shares a topic
    * with it may start once {@code reply} has returned.
    *
-   * @param sinceNanos when the request arrived
+   * @param arrivedAtNanos when the request arrived
    */
-  public void handle(Request request, long sinceNanos, Consumer<Answer> reply) {
+  public void handle(Request request, long arrivedAtNanos, Consumer<Answer> reply) {
     var _ =
         Futures.done()
-            .thenCompose(_ -> run(request, sinceNanos))
+            .thenCompose(_ -> run(request, arrivedAtNanos))
             .exceptionally(failure -> new Answer.Refused(Futures.refusalOf(failure)))
             .thenAccept(answer -> {
               reply.accept(answer);
@@ -77,11 +77,11 @@ public final class Session {
             });
   }
 
-  private CompletableFuture<Answer> run(Request request, long sinceNanos) {
+  private CompletableFuture<Answer> run(Request request, long arrivedAtNanos) {
     context.options().budgets().chargeRequests(caller, request.cost(), context.timers().nanos());
-    RequestRetrier retrier = new RequestRetrier(context, sinceNanos);
+    RequestRetrier retrier = new RequestRetrier(context, arrivedAtNanos);
     return switch (request) {
-      case Request.Publish publish -> done(publish(publish, retrier, sinceNanos));
+      case Request.Publish publish -> done(publish(publish, retrier, arrivedAtNanos));
       case Request.Subscribe(var requested) -> subscribe(requested, retrier);
       case Request.Unsubscribe(var requested) ->
           retrier.retry(() ->
@@ -98,13 +98,13 @@ public final class Session {
   }
 
   private CompletableFuture<?> publish(
-      Request.Publish request, RequestRetrier retrier, long sinceNanos) {
+      Request.Publish request, RequestRetrier retrier, long arrivedAtNanos) {
     request.publications().forEach(context.limits()::check);
     request.subscription().ifPresent(subscribing::add);
     return Futures.inOrder(
             request.subscription().stream().toList(),
             topic -> subscribe(topic, retrier, /* mayPublishSoon= */ true))
-        .thenCompose(_ -> publishers.publish(request.publications(), sinceNanos));
+        .thenCompose(_ -> publishers.publish(request.publications(), arrivedAtNanos));
   }
 
   /**
@@ -169,7 +169,7 @@ public final class Session {
     if (end == Backlog.End.FULL) {
       outbox.markOverflowed(topic);
     }
-    if (end == Backlog.End.OVERTAKEN || outbox.topicsToRead().contains(topic)) {
+    if (end == Backlog.End.GAP || outbox.topicsToRead().contains(topic)) {
       subscriptions.sweeps().sweepLater(topic);
     }
     resume();

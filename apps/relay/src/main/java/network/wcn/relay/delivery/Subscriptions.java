@@ -42,7 +42,7 @@ final class Subscriptions {
 
   private static final class Subscribers {
     final Map<Session, Cursors.Entry> sessions = new LinkedHashMap<>(2);
-    boolean hasOldRelay;
+    boolean hasLegacyRelay;
     int sweepCount;
   }
 
@@ -189,7 +189,7 @@ final class Subscriptions {
     Message message = wakeUp.message();
     for (Session session : sessions(message.topic(), wakeUp.client())) {
       Subscribers subscribers = Objects.requireNonNull(topics.get(message.topic()));
-      subscribers.hasOldRelay |=
+      subscribers.hasLegacyRelay |=
           message.position().isEmpty() && !message.id().equals(MessageId.UNKNOWN);
       Cursors.Entry entry = Objects.requireNonNull(subscribers.sessions.get(session));
       Cursor cursor = entry.cursor();
@@ -214,7 +214,7 @@ final class Subscriptions {
             .min()
             .orElseThrow();
     boolean isWhole =
-        subscribers.hasOldRelay || ++subscribers.sweepCount % SWEEPS_PER_WHOLE_READ == 0;
+        subscribers.hasLegacyRelay || ++subscribers.sweepCount % SWEEPS_PER_WHOLE_READ == 0;
     return (isWhole ? store.read(topic) : store.read(topic, from))
         .thenCompose(page -> offer(topic, subscribers, page, backlogs))
         .thenCompose(page -> renewRoutes(topic, subscribers, page));
@@ -226,8 +226,8 @@ final class Subscriptions {
    */
   private CompletableFuture<TopicState> offer(
       Topic topic, Subscribers subscribers, TopicState first, Map<Session, Backlog> backlogs) {
-    subscribers.hasOldRelay |=
-        first.routes().stream().anyMatch(Route::isOfOldRelay)
+    subscribers.hasLegacyRelay |=
+        first.routes().stream().anyMatch(Route::isFromLegacyRelay)
             || first.messages().stream().anyMatch(message -> message.position().isEmpty());
     return store
         .scan(topic, first, backlogs.values())

@@ -50,7 +50,7 @@ final class Buffers {
     DROPPED
   }
 
-  private record Held(long bytes, long sinceNanos) {}
+  private record Held(long bytes, long arrivedAtNanos) {}
 
   /**
    * @param maxBytes the limit, which a connection may exceed if no other one holds memory
@@ -68,12 +68,12 @@ final class Buffers {
     if (bytes == 0) {
       holders.remove(channel);
     } else {
-      holders.put(channel, new Held(bytes, before.sinceNanos()));
+      holders.put(channel, new Held(bytes, before.arrivedAtNanos()));
     }
     List<Channel> dropped = new ArrayList<>(0);
     while (totalBytes > maxBytes && holders.size() > 1) {
       boolean isOverdue =
-          now - holders.firstEntry().getValue().sinceNanos() >= GRACE_PERIOD.toNanos();
+          now - holders.firstEntry().getValue().arrivedAtNanos() >= GRACE_PERIOD.toNanos();
       Map.Entry<Channel, Held> next =
           isOverdue ? holders.pollFirstEntry() : holders.pollLastEntry();
       totalBytes -= next.getValue().bytes();

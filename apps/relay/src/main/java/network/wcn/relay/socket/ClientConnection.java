@@ -183,7 +183,7 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
   private void begin(RequestQueue.Entry request) {
     shared.relayThread.execute(() ->
         session.handle(
-            request.call.request(), request.sinceNanos, answer -> onAnswer(request, answer)));
+            request.call.request(), request.arrivedAtNanos, answer -> onAnswer(request, answer)));
   }
 
   /** Runs on the relay's thread. */
@@ -199,7 +199,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
       return;
     }
     try {
-      shared.metrics.answered(request.call.method(), shared.ticker.nanos() - request.sinceNanos);
+      shared.metrics.answered(
+          request.call.method(), shared.ticker.nanos() - request.arrivedAtNanos);
       reply(request.call, answer);
     } finally {
       channel.eventLoop().execute(() -> finish(request));

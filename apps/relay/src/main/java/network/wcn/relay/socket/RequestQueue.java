@@ -25,14 +25,14 @@ final class RequestQueue {
   static final class Entry {
     final Inbound.Call call;
     final int sizeBytes;
-    final long sinceNanos;
+    final long arrivedAtNanos;
     private final List<Topic> topics;
     private boolean isRunning;
 
-    Entry(Inbound.Call call, int sizeBytes, long sinceNanos) {
+    Entry(Inbound.Call call, int sizeBytes, long arrivedAtNanos) {
       this.call = call;
       this.sizeBytes = sizeBytes;
-      this.sinceNanos = sinceNanos;
+      this.arrivedAtNanos = arrivedAtNanos;
       this.topics = call.request().topics();
     }
   }

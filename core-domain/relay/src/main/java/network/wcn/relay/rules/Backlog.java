@@ -19,22 +19,22 @@ import java.util.Set;
 public final class Backlog implements TopicScan {
   private final long beganAtMicros;
   private final int maxMessages;
-  private final Set<Position> seenEarlier;
+  private final Set<Position> earlierGaps;
   private final Map<Long, Message> waiting = new LinkedHashMap<>();
 
   /** The highest message number read so far, by stream. */
   private final Map<Long, Integer> highestNumbers = new HashMap<>();
 
   private Cursor cursor;
-  private int passedCount;
-  private long passedUntilMicros;
-  private long passedExpireAtMicros;
+  private int skippedCount;
+  private long skippedUntilMicros;
+  private long skippedExpireAtMicros;
 
   /** The cursor must not advance beyond this time. */
   private long stopMicros;
 
   private End end = End.WHOLE;
-  private Optional<Position> overtaking = Optional.empty();
+  private Optional<Position> gap = Optional.empty();
 
   /** Why the scan ended. */
   public enum End {
@@ -43,16 +43,16 @@ public final class Backlog implements TopicScan {
     /** There are more undelivered messages than the limit. */
     FULL,
     /** A message was written during the read, and its predecessor may have been missed. */
-    OVERTAKEN
+    GAP
   }
 
   /**
    * @param known this relay's in-memory cursor, which may be ahead of the stored ones
    * @param beganAtMicros a time no later than the start of the read
-   * @param seenEarlier the positions that earlier reads reported as {@link #overtaking}
+   * @param earlierGaps the positions that earlier reads reported as {@link #gap}
    */
-  public Backlog(Cursor known, long beganAtMicros, int maxMessages, Set<Position> seenEarlier) {
-    this.seenEarlier = seenEarlier;
+  public Backlog(Cursor known, long beganAtMicros, int maxMessages, Set<Position> earlierGaps) {
+    this.earlierGaps = earlierGaps;
     this.cursor = known;
     this.beganAtMicros = beganAtMicros;
     this.maxMessages = maxMessages;
@@ -69,9 +69,9 @@ public final class Backlog implements TopicScan {
       if (!cursor.covers(message) && page.isWaitingFor(message, cursor.client())) {
         addWaiting(message);
       } else if (message.position().isPresent() && message.publishedAtMicros() < stopMicros) {
-        passedCount += message.publishedAtMicros() < cursor.untilMicros() ? 0 : 1;
-        passedUntilMicros = message.publishedAtMicros() + 1;
-        passedExpireAtMicros = Math.max(passedExpireAtMicros, message.expiresAtMicros());
+        skippedCount += message.publishedAtMicros() < cursor.untilMicros() ? 0 : 1;
+        skippedUntilMicros = message.publishedAtMicros() + 1;
+        skippedExpireAtMicros = Math.max(skippedExpireAtMicros, message.expiresAtMicros());
       }
       message.position().ifPresent(at -> highestNumbers.merge(at.stream(), at.number(), Math::max));
     }
@@ -81,9 +81,9 @@ public final class Backlog implements TopicScan {
     stopMicros = Math.min(stopMicros, message.publishedAtMicros());
     if (waiting.size() == maxMessages) {
       end = End.FULL;
-    } else if (mayHaveOvertaken(message)) {
-      end = End.OVERTAKEN;
-      overtaking = message.position();
+    } else if (mayFollowGap(message)) {
+      end = End.GAP;
+      gap = message.position();
     } else {
       waiting.putIfAbsent(message.id().pushId(), message);
     }
@@ -93,11 +93,11 @@ public final class Backlog implements TopicScan {
    * Returns whether a recent message's predecessor may have been missed. A read is not a snapshot:
    * of two messages written during it, it may see only the second. The next read sees both.
    */
-  private boolean mayHaveOvertaken(Message message) {
+  private boolean mayFollowGap(Message message) {
     return !message.isPublishedBefore(beganAtMicros)
         && message
             .position()
-            .filter(at -> !seenEarlier.contains(at))
+            .filter(at -> !earlierGaps.contains(at))
             .filter(at -> at.number() > highestNumbers.getOrDefault(at.stream(), -1) + 1)
             .isPresent();
   }
@@ -118,19 +118,19 @@ public final class Backlog implements TopicScan {
     return end;
   }
 
-  /** Returns the position at which the read ended as {@link End#OVERTAKEN}. */
-  public Optional<Position> overtaking() {
-    return overtaking;
+  /** Returns the position at which the read ended as {@link End#GAP}. */
+  public Optional<Position> gap() {
+    return gap;
   }
 
   /** Returns how many messages this read has advanced the {@link #cursor} past. */
-  public int passedCount() {
-    return passedCount;
+  public int skippedCount() {
+    return skippedCount;
   }
 
   public Cursor cursor() {
     return cursor.merge(
-        new Cursor(cursor.client(), untilMicros(), List.of(), List.of(), passedExpireAtMicros));
+        new Cursor(cursor.client(), untilMicros(), List.of(), List.of(), skippedExpireAtMicros));
   }
 
   /**
@@ -138,6 +138,6 @@ public final class Backlog implements TopicScan {
    * timestamps, so a fast clock cannot move the cursor past later messages.
    */
   private long untilMicros() {
-    return Math.min(passedUntilMicros, stopMicros);
+    return Math.min(skippedUntilMicros, stopMicros);
   }
 }

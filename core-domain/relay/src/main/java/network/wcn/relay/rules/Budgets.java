@@ -26,7 +26,7 @@ public final class Budgets {
   /** No SDK uses a longer TTL for a request or a response, unless the application asks for one. */
   private static final long DAY_SECONDS = 86_400;
 
-  /** A client is "light" until it has stored more than an address's budget divided by this. */
+  /** A client is "light" while it has stored at most 1/256 of its address's budget. */
   private static final int LIGHT_CLIENT_DIVISOR = 256;
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
@@ -159,11 +159,12 @@ public final class Budgets {
   }
 
   private static void check(
-      Account account, long bytes, long max, Refusal refusal, String condition) {
+      Account account, long bytes, long max, Refusal refusal, String messageSuffix) {
     if (bytes > max) {
       throw new RefusedException(
           refusal,
-          "this %s may store at most %d bytes%s".formatted(account.scope.label(), max, condition));
+          "this %s may store at most %d bytes%s"
+              .formatted(account.scope.label(), max, messageSuffix));
     }
   }
 

@@ -29,7 +29,7 @@ public final class Outbox {
    * Once this many messages are queued, further ones keep their content in memory only if it is
    * small.
    */
-  private static final int MAX_LARGER_CONTENTS = 32;
+  private static final int MAX_QUEUED_WITH_LARGE_CONTENT = 32;
 
   private static final int MAX_BATCH_MESSAGES = 16;
   private static final int MAX_BATCH_BYTES = 256 << 10;
@@ -44,9 +44,9 @@ public final class Outbox {
    * How long acknowledged IDs are kept. A read that began before the receipt was stored may still
    * offer the message.
    */
-  private static final long REMEMBER_MICROS = 60_000_000L;
+  private static final long KEEP_ACKNOWLEDGED_MICROS = 60_000_000L;
 
-  private static final int MAX_REMEMBERED = 4096;
+  private static final int MAX_ACKNOWLEDGED = 4096;
 
   // These three maps are keyed by push ID, and ordered oldest first.
   private final SequencedMap<Long, Message> queued = new LinkedHashMap<>();
@@ -92,7 +92,7 @@ public final class Outbox {
       return;
     }
     if (size() < CAPACITY || !busyTopics().contains(message.topic())) {
-      boolean keepsContent = message.isSmall() || queued.size() < MAX_LARGER_CONTENTS;
+      boolean keepsContent = message.isSmall() || queued.size() < MAX_QUEUED_WITH_LARGE_CONTENT;
       queued.put(message.id().pushId(), keepsContent ? message : message.withoutContent());
     } else {
       overflowed.add(message.topic());
@@ -160,8 +160,9 @@ public final class Outbox {
 
   private void pruneAcknowledged(long nowMicros) {
     while (!acknowledgedAtMicros.isEmpty()
-        && (acknowledgedAtMicros.size() > MAX_REMEMBERED
-            || nowMicros - acknowledgedAtMicros.firstEntry().getValue() >= REMEMBER_MICROS)) {
+        && (acknowledgedAtMicros.size() > MAX_ACKNOWLEDGED
+            || nowMicros - acknowledgedAtMicros.firstEntry().getValue()
+                >= KEEP_ACKNOWLEDGED_MICROS)) {
       acknowledgedAtMicros.pollFirstEntry();
     }
   }

@@ -106,11 +106,11 @@ public final class Publications implements TopicScan {
    */
   public WakeUp wakeUp(Route route, Message message, Optional<Message> previous) {
     ClientId client = route.client();
-    boolean mayLagUnseen =
+    boolean mayLackOlderMessages =
         previous.isEmpty() && head.cursorOf(client).untilMicros() < head.receivedUntil(publisher);
     // A 0.4.0 relay accepts only small contents in a wake-up, and expects larger
     // ones in separate records.
-    return mayLagUnseen || (route.isOfOldRelay() && !message.isSmall())
+    return mayLackOlderMessages || (route.isFromLegacyRelay() && !message.isSmall())
         ? WakeUp.toRead(client, message.topic())
         : new WakeUp(
             client,

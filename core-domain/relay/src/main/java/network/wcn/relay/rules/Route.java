@@ -17,11 +17,11 @@ public record Route(
 
   private static final long RENEWAL_MICROS = Duration.ofDays(1).toSeconds() * 1_000_000;
 
-  public boolean isOfOldRelay() {
+  public boolean isFromLegacyRelay() {
     return sinceMicros.isEmpty();
   }
 
   boolean needsRenewal(long nowMicros) {
-    return isOfOldRelay() || nowMicros - writtenAtMicros >= RENEWAL_MICROS;
+    return isFromLegacyRelay() || nowMicros - writtenAtMicros >= RENEWAL_MICROS;
   }
 }

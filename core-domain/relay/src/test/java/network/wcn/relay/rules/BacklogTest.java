@@ -27,8 +27,8 @@ class BacklogTest {
 
     assertEquals(List.of(numbered(1)), backlog.waiting());
     assertEquals(1, backlog.cursor().untilMicros());
-    assertEquals(1, backlog.passedCount());
-    assertEquals(0, read(backlog.cursor(), 100, 0, 1, 2).passedCount());
+    assertEquals(1, backlog.skippedCount());
+    assertEquals(0, read(backlog.cursor(), 100, 0, 1, 2).skippedCount());
     assertEquals(OptionalLong.of(1), read(backlog.cursor(), 100).fromMicros());
   }
 
@@ -49,16 +49,15 @@ class BacklogTest {
 
   @Test
   void aMessageThatCameDuringTheReadWaitsForTheOneBeforeIt() {
-    assertEquals(Backlog.End.OVERTAKEN, read(NONE, 1, 0, 2).end());
+    assertEquals(Backlog.End.GAP, read(NONE, 1, 0, 2).end());
     assertEquals(Backlog.End.WHOLE, read(NONE, 0, 0, 1).end());
-    assertEquals(Backlog.End.OVERTAKEN, read(NONE, 12, 0, 2).end(), "our clock may be ahead");
+    assertEquals(Backlog.End.GAP, read(NONE, 12, 0, 2).end(), "our clock may be ahead");
     assertEquals(Backlog.End.WHOLE, read(NONE, 13, 0, 2).end());
   }
 
   @Test
   void aGapThatTheNextReadStillShowsHoldsNothingUpWhateverTheClocksSay() {
-    Backlog next =
-        new Backlog(NONE, SECOND, 2, Set.of(read(NONE, 1, 0, 21).overtaking().orElseThrow()));
+    Backlog next = new Backlog(NONE, SECOND, 2, Set.of(read(NONE, 1, 0, 21).gap().orElseThrow()));
     next.add(page(List.of(numbered(0), numbered(21))));
 
     assertEquals(List.of(numbered(0), numbered(21)), next.waiting());
