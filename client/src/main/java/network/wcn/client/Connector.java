@@ -50,8 +50,8 @@ final class Connector implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
 
   /**
-   * The first two distinct views received. Two are enough to detect a false view, because at least
-   * one of them differs from the view that most bootstrap nodes report.
+   * The first two distinct views received. That is enough to detect a false view, because they
+   * cannot both equal the one that most bootstrap nodes report.
    */
   private final Set<ContractView> firstViews = ConcurrentHashMap.newKeySet();
 

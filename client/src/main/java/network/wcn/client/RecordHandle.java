@@ -251,8 +251,8 @@ public final class RecordHandle {
   }
 
   /**
-   * Caps a retained expiration at the maximum TTL, which the owner may have lowered since the
-   * write.
+   * If an update keeps the record's expiration, caps it at the maximum TTL, which the owner may
+   * have lowered since the record was written.
    */
   private Expiration capRetainedExpiration(Expiration wanted, Optional<LiveRecord> stored) {
     WriteClock clock = operations.clock();

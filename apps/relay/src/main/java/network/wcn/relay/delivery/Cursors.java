@@ -123,8 +123,8 @@ final class Cursors {
     }
 
     /**
-     * Schedules a write. Publishers enforce the mailbox limit from the stored cursor, so after many
-     * changes the write happens at once, long before the mailbox looks full.
+     * Schedules a write, or starts it at once after many changes. Publishers count undelivered
+     * messages from the stored cursor, so a stale one would make the mailbox look full.
      */
     private void scheduleWrite() {
       if (++unwrittenChanges > context.limits().maxMailboxMessages() / 4 || !receipts.isEmpty()) {

@@ -30,8 +30,8 @@ final class Mailboxes {
   }
 
   /**
-   * Returns a client's first undelivered messages. The limit exceeds both the size of a fetch and
-   * the number of pushes that a connection can have in flight.
+   * Returns a client's oldest undelivered messages. It reads enough of them to fill a fetch, and to
+   * include every push that a connection can have in flight.
    */
   private CompletableFuture<List<Message>> readWaiting(ClientId client, Topic topic) {
     Cursors.Entry cursor = cursors.acquire(topic, client);

@@ -6,8 +6,9 @@ import network.wcn.relay.rules.Refusal;
 /** The kinds of client that need different handling of refused requests. */
 public enum UserAgent {
   /**
-   * The JavaScript SDK in Node.js. It retries failed publishes, and unsubscribes, from timers that
-   * catch no errors. An error reply there terminates the whole Node.js process.
+   * The JavaScript SDK in Node.js. It uses timers to retry failed publishes and to unsubscribe, and
+   * those timers catch no errors. An error reply to such a request terminates the whole Node.js
+   * process.
    */
   NODE_SDK,
   OTHER;

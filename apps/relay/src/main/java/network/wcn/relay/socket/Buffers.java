@@ -20,10 +20,10 @@ import network.wcn.port.time.Ticker;
 /**
  * Limits the total memory of partly received and unsent frames, across all connections.
  *
- * <p>When the limit is exceeded, a connection is closed: the one that has held memory longest if it
- * has done so for {@link #GRACE_PERIOD}, and otherwise the newest. Stalled clients therefore cannot
- * lock others out, and in a burst the earliest frames complete. No data is lost, because clients
- * retry requests and unacknowledged pushes are redelivered.
+ * <p>When the limit is exceeded, a connection is closed. The oldest holder of memory is chosen if
+ * it has held memory for {@link #GRACE_PERIOD}; otherwise the newest is. Stalled clients therefore
+ * cannot lock others out, and in a burst the earliest frames complete. No data is lost, because
+ * clients retry requests and unacknowledged pushes are redelivered.
  */
 final class Buffers {
   static final Duration GRACE_PERIOD = Duration.ofSeconds(10);

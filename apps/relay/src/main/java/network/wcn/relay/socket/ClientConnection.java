@@ -237,8 +237,8 @@ final class ClientConnection extends SimpleChannelInboundHandler<WebSocketFrame>
 
   /**
    * Sends the reply to a fetch. The protocol has no acknowledgement for it, and the connection may
-   * be dead. So the messages count as received only when the client sends any bytes after the
-   * write, which a ping provokes.
+   * be dead. So the relay also sends a ping, and counts the messages as received when the client
+   * next sends any bytes.
    */
   private void sendFetched(WebSocketFrame answer, List<Message> messages) {
     Runnable receive =

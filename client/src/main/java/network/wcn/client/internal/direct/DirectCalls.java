@@ -32,8 +32,7 @@ import network.wcn.port.time.Ticker;
 
 /**
  * Lets a client coordinate its own operations: it runs the {@link Coordination} that a node would
- * run, and calls the replicas itself. {@link DirectRouting} decides when. Safe for use by many
- * threads.
+ * run, and calls the replicas itself. {@link DirectRouting} decides when. Thread-safe.
  *
  * @see "client/README.md#direct-calls"
  */

@@ -11,7 +11,7 @@ import network.wcn.domain.routing.OperatorNodes;
 import network.wcn.domain.routing.OperatorRoute;
 import network.wcn.domain.routing.ReadLatency;
 
-/** A client's direct links to the nodes of one operator. Safe for use by many threads. */
+/** A client's direct links to the nodes of one operator. Thread-safe. */
 final class DirectOperator {
   private final OperatorId id;
   private final List<DirectLink> links;

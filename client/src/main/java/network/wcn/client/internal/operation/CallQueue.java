@@ -9,7 +9,7 @@ import network.wcn.domain.operation.Operation;
 
 /**
  * Holds back the operations of {@code Records.batch} until all are known, and then sends them
- * together. Safe for use by many threads.
+ * together. Thread-safe.
  */
 final class CallQueue {
   private final OperationRunner network;

@@ -25,7 +25,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
  */
 final class KeyLoader {
   /**
-   * The most times that the same read is repeated. That is needed if a map's first fields expire
+   * How often the same read may be repeated. A repeat is needed if a map's first fields expire
    * during the read, so that too few live fields are returned.
    */
   private static final int MAX_REPEATS = 8;

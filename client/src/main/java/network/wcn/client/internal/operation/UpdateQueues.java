@@ -31,9 +31,9 @@ public final class UpdateQueues {
   private final Ticker ticker;
 
   public UpdateQueues(int maxWaiting, Duration timeout, Ticker ticker) {
-    Semaphore room = new Semaphore(maxWaiting);
-    this.records = new SerialQueues<>(room, timeout, ticker);
-    this.keys = new SerialQueues<>(room, timeout, ticker);
+    Semaphore freeSlots = new Semaphore(maxWaiting);
+    this.records = new SerialQueues<>(freeSlots, timeout, ticker);
+    this.keys = new SerialQueues<>(freeSlots, timeout, ticker);
     this.recentKeys = new RecentKeys(ticker);
     this.ticker = ticker;
   }

@@ -72,7 +72,8 @@ public final class UpdateRounds {
     if (!recent.trusts(key, guess)) {
       return runOnRead(steps, read -> recent.recordOutcome(guess, guess.equals(read)));
     }
-    // Take the ID's timestamp first: the guess must hold from before the steps read the clock.
+    // Create the ID before the steps read the clock. A record that expires after the ID's time
+    // fails Condition.UNUSED, so a step cannot miss a record that was live when it ran.
     RequestId id = nextId();
     CombinedUpdate update = CombinedUpdate.of(steps, guess, /* isMap= */ false);
     if (!update.needsWrite()) {

@@ -38,7 +38,7 @@ import network.wcn.port.time.Ticker;
 /**
  * Runs a client's operations in verified namespaces: one {@link VerifiedCoordination} for each
  * attempt. Its calls go to the replicas' own nodes, and never to a coordinator or through a
- * forwarder. Safe for use by many threads.
+ * forwarder. Thread-safe.
  *
  * @see "docs/use/verified-namespaces.md"
  */
