@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import network.wcn.app.base.lifecycle.EntryPoint;
+import network.wcn.client.AttemptObserver;
 import network.wcn.client.ClientNode;
 import network.wcn.client.KeyPage;
 import network.wcn.client.NodeFailure;
@@ -41,11 +42,12 @@ class ArchitectureTest {
           .importPackages("network.wcn");
 
   /**
-   * The values and exceptions that the client's internals create for the application. They were
-   * released in the facade's package and cannot move. Internal copies of them would only add
-   * conversions.
+   * The values and exceptions that the client's internals create for the application, and the
+   * observer that they call. They were released in the facade's package and cannot move. Internal
+   * copies of them would only add conversions.
    */
-  private static final Class<?>[] CLIENT_VALUE_TYPES = {
+  private static final Class<?>[] SHARED_CLIENT_TYPES = {
+    AttemptObserver.class,
     ClientNode.class,
     KeyPage.class,
     NodeFailure.class,
@@ -302,7 +304,7 @@ class ArchitectureTest {
 
   @Test
   void packagesFormNoCycle() {
-    ArchitectureRules.hasNoCycles("network.wcn", CLIENT_VALUE_TYPES).check(PROJECT);
+    ArchitectureRules.hasNoCycles("network.wcn", SHARED_CLIENT_TYPES).check(PROJECT);
   }
 
   /**
@@ -310,13 +312,15 @@ class ArchitectureTest {
    */
   @Test
   @SuppressWarnings("deprecation") // OperationFailed is the only subclass of OperationException.
-  void theClientsValueTypesDependOnNothingElseInTheClient() {
-    DescribedPredicate<JavaClass> valueTypes =
-        belongToAnyOf(CLIENT_VALUE_TYPES).or(belongToAnyOf(OperationFailed.class));
+  void theClientsSharedTypesDependOnNothingElseInTheClient() {
+    DescribedPredicate<JavaClass> sharedTypes =
+        belongToAnyOf(SHARED_CLIENT_TYPES).or(belongToAnyOf(OperationFailed.class));
     noClasses()
-        .that(valueTypes)
+        .that(sharedTypes)
         .should()
-        .dependOnClassesThat(resideInAPackage("network.wcn.client..").and(not(valueTypes)))
+        .dependOnClassesThat(
+            resideInAPackage("network.wcn.client..")
+                .and(not(sharedTypes).onResultOf(JavaClass::getBaseComponentType)))
         .check(PROJECT);
   }
 

@@ -314,7 +314,7 @@ public final class WcnClientBuilder {
                 ignored,
                 preferred,
                 encryption,
-                observer.map(given -> given::attempted),
+                observer,
                 maxConcurrentOperations,
                 directCalls,
                 sharedSignatures),

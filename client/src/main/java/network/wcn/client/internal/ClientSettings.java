@@ -3,7 +3,7 @@ package network.wcn.client.internal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.client.internal.listener.ClientListener;
+import network.wcn.client.AttemptObserver;
 import network.wcn.domain.client.RetryPolicy;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -16,8 +16,6 @@ import network.wcn.port.rpc.LinkSettings;
  * @param trusted the operators whose nodes may supply the cluster view; empty for all
  * @param ignored the operators whose nodes are sent no operations
  * @param preferred the operators whose nodes are used as long as they work; empty for no preference
- * @param observer the application's observer. It may block, so call it only through an {@code
- *     ObserverQueue}
  * @param maxConcurrentOperations the limit on operations in flight; further ones fail immediately
  * @param makesDirectCalls whether the client calls replicas itself where it can
  * @param sharesSignatures whether concurrent writes of a verified namespace share a signature
@@ -31,7 +29,7 @@ public record ClientSettings(
     Set<OperatorId> ignored,
     Set<OperatorId> preferred,
     Encryption encryption,
-    Optional<ClientListener> observer,
+    Optional<AttemptObserver> observer,
     int maxConcurrentOperations,
     boolean makesDirectCalls,
     boolean sharesSignatures) {

@@ -10,13 +10,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.client.AttemptObserver;
 import network.wcn.client.ClientNode;
 import network.wcn.client.internal.Nodes;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.operation.Operation;
 
 /**
- * Calls the application's {@code AttemptObserver} on a dedicated thread, so that it cannot block
+ * Calls the application's {@link AttemptObserver} on a dedicated thread, so that it cannot block
  * the transport. Queued reports take at most {@value #MAX_QUEUED_BYTES} bytes; further ones are
  * dropped.
  */
@@ -28,7 +29,7 @@ public final class ObserverQueue implements ClientListener, AutoCloseable {
   private static final ThreadLocal<Boolean> IS_OBSERVER_THREAD =
       ThreadLocal.withInitial(() -> false);
 
-  private final ClientListener observer;
+  private final AttemptObserver observer;
   private final Semaphore freeBytes = new Semaphore(MAX_QUEUED_BYTES);
   private final AtomicBoolean hasDropped = new AtomicBoolean();
   private final AtomicBoolean hasThrown = new AtomicBoolean();
@@ -36,7 +37,7 @@ public final class ObserverQueue implements ClientListener, AutoCloseable {
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().name("wcn-client-observer").daemon().factory());
 
-  public ObserverQueue(ClientListener observer) {
+  public ObserverQueue(AttemptObserver observer) {
     this.observer = observer;
   }
 
