@@ -3,6 +3,7 @@ package network.wcn.client;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,6 +81,17 @@ public final class KeyHandle {
   public <T extends @Nullable Object> T update(Function<KeyDraft, T> function) {
     LastResult<T> last = new LastResult<>(function);
     return last.getOrThrow(RecordHandle.await(operations.updateKey(key, wanted, last)));
+  }
+
+  /**
+   * Starts an {@link #update} without blocking, for callers on an event loop. {@code function} may
+   * run on the caller's thread, and the future's callbacks on a network thread, so <b>neither may
+   * block</b>.
+   */
+  public <T extends @Nullable Object> CompletableFuture<T> startUpdate(
+      Function<KeyDraft, T> function) {
+    LastResult<T> last = new LastResult<>(function);
+    return operations.updateKey(key, wanted, last).thenApply(last::getOrThrow);
   }
 
   /** Wraps a function, and keeps the result of its latest call. */

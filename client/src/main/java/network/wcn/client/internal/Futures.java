@@ -2,6 +2,7 @@ package network.wcn.client.internal;
 
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
@@ -58,7 +59,15 @@ public final class Futures {
     propagation = wrapper;
   }
 
-  private static Runnable withContext(Runnable task) {
+  /** Returns the exception that a stage of a future has thrown. */
+  public static Throwable unwrap(Throwable failure) {
+    return failure instanceof CompletionException && failure.getCause() != null
+        ? failure.getCause()
+        : failure;
+  }
+
+  /** Returns {@code task} with the tracing context of the current thread. */
+  public static Runnable withContext(Runnable task) {
     return propagation.apply(task);
   }
 }

@@ -61,7 +61,7 @@ public sealed interface Action {
           command.writes(),
           store,
           given -> command.handler().run(given, arguments),
-          () -> SingleCall.of(command.name(), store, arguments),
+          () -> SingleCall.of(command, store, arguments),
           Optional.empty());
     }
 

@@ -1,13 +1,15 @@
 package network.wcn.gateway.command;
 
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import network.wcn.client.KeyHandle;
+import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
@@ -16,40 +18,45 @@ import network.wcn.gateway.store.TimeForm;
 import network.wcn.gateway.store.Value;
 
 /**
- * A {@code GET} or a plain {@code SET}, prepared as one asynchronous call to the network. No thread
- * waits for it, because waking a thread would take longer than a cached read.
- *
- * @param reply builds the reply, without blocking, once {@code call} has succeeded
+ * A common string command, prepared as one asynchronous call of the client. No thread waits for it,
+ * because waking a thread would take longer than a cached read.
  */
-public record SingleCall(Pipeline call, Function<Store, Reply> reply) {
+@FunctionalInterface
+public interface SingleCall {
+  /**
+   * Starts the call.
+   *
+   * @param whenEnded receives a function that returns the reply or throws the failure; must not
+   *     block
+   */
+  void start(Consumer<Function<Store, Reply>> whenEnded);
+
   /**
    * Prepares the call without blocking. Returns empty if the command must take the normal path,
    * which also reports invalid arguments.
    */
-  static Optional<SingleCall> of(String command, Store store, Arguments arguments) {
+  static Optional<SingleCall> of(Command.OfRecords command, Store store, Arguments arguments) {
     if (arguments.count() < 2
         || store.hasLinearizableStrings()
         || store.database().isReserved(arguments.key())) {
       return Optional.empty();
     }
+    Bytes key = arguments.key();
     try {
-      return switch (command) {
-        case "get" -> Optional.of(get(store, arguments.key()));
+      return switch (command.name()) {
+        case "get" -> Optional.of(get(store, key));
         case "set" ->
             StringCommands.valueOfPlainSet(store, arguments)
-                .map(value -> set(store, arguments.key(), value));
+                .map(value -> set(store, key, value))
+                .or(() -> update(command.withHandler(StringCommands::set), store, arguments));
         case "setex" ->
             Optional.of(
-                set(
-                    store,
-                    arguments.key(),
-                    StringCommands.valueOfSetex(store, arguments, TimeForm.EX)));
+                set(store, key, StringCommands.valueOfSetex(store, arguments, TimeForm.EX)));
         case "psetex" ->
             Optional.of(
-                set(
-                    store,
-                    arguments.key(),
-                    StringCommands.valueOfSetex(store, arguments, TimeForm.PX)));
+                set(store, key, StringCommands.valueOfSetex(store, arguments, TimeForm.PX)));
+        case "setnx", "delifeq", "incr", "incrby", "decr", "decrby" ->
+            update(command, store, arguments);
         default -> Optional.empty();
       };
     } catch (ErrorReplyException _) {
@@ -60,32 +67,56 @@ public record SingleCall(Pipeline call, Function<Store, Reply> reply) {
   private static SingleCall get(Store store, Bytes key) {
     Pipeline call = store.records().pipeline();
     Supplier<Optional<Value>> value = store.storedString(key).typeChecked().get(call);
-    return new SingleCall(call, metered -> metered.reply(value.get().map(Value::bytes)));
+    return ofPipeline(call, metered -> metered.reply(value.get().map(Value::bytes)));
   }
 
   private static SingleCall set(Store store, Bytes key, Value value) {
     Pipeline call = store.records().pipeline();
     store.storedString(key).set(call, value);
-    return new SingleCall(call, _ -> Reply.OK);
+    return ofPipeline(call, _ -> Reply.OK);
   }
 
-  /**
-   * Starts the call.
-   *
-   * @param whenEnded receives a function that returns the reply or throws the failure; must not
-   *     block
-   */
-  public void start(Consumer<Function<Store, Reply>> whenEnded) {
-    CompletableFuture<Void> running = call.start();
-    var _ =
-        running.whenComplete((_, _) ->
-            whenEnded.accept(store -> {
-              if (running.isCompletedExceptionally()) {
-                throw running.exceptionNow() instanceof RuntimeException e
-                    ? e
-                    : new CompletionException(running.exceptionNow());
-              }
-              return reply.apply(store);
-            }));
+  private static SingleCall ofPipeline(Pipeline call, Function<Store, Reply> reply) {
+    return whenEnded -> {
+      var _ =
+          call.start()
+              .whenComplete((_, failure) ->
+                  whenEnded.accept(failure == null ? reply : throwing(causeOf(failure))));
+    };
+  }
+
+  /** Prepares an atomic step. It names no fields, so it never has to be split. */
+  private static Optional<SingleCall> update(
+      Command.OfRecords command, Store store, Arguments arguments) {
+    if (!store.isKnownToHaveAtomicKeys()) {
+      return Optional.empty();
+    }
+    KeyHandle key = store.records().key(store.location(arguments.key())).loading(command.wanted());
+    Function<KeyDraft, Reply> step = draft -> command.handler().run(store.inStep(draft), arguments);
+    return Optional.of(whenEnded -> {
+      var _ =
+          key.startUpdate(step)
+              .whenComplete((reply, failure) ->
+                  whenEnded.accept(
+                      failure == null
+                          ? metered -> metered.chargeReply(reply)
+                          : throwing(errorOfUpdate(failure))));
+    });
+  }
+
+  private static RuntimeException errorOfUpdate(Throwable failure) {
+    RuntimeException cause = causeOf(failure);
+    return cause instanceof OperationException e ? ErrorReplyException.ofAtomicWrite(e) : cause;
+  }
+
+  private static RuntimeException causeOf(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof RuntimeException e ? e : new CompletionException(cause);
+  }
+
+  private static Function<Store, Reply> throwing(RuntimeException failure) {
+    return _ -> {
+      throw failure;
+    };
   }
 }

@@ -81,7 +81,11 @@ public final class Store {
   /** A compare-and-set of one string, in a network without atomic keys. */
   private record OneString(LegacyDraft draft) implements Scope {}
 
-  /** What all commands of a user share. */
+  /**
+   * What all commands of a user share.
+   *
+   * @param hadAtomicKeys what the client last reported; its first report may block
+   */
   private record Shared(
       Records records,
       Records nearestRecords,
@@ -89,6 +93,7 @@ public final class Store {
       InstantSource clock,
       ScanCursors cursors,
       KeyCounts counts,
+      AtomicBoolean hadAtomicKeys,
       AtomicBoolean hasLoggedWrongType) {}
 
   private final Shared shared;
@@ -106,6 +111,7 @@ public final class Store {
             clock,
             new ScanCursors(),
             new KeyCounts(records, clock),
+            new AtomicBoolean(),
             new AtomicBoolean()),
         Database.FIRST,
         _ -> {},
@@ -167,7 +173,17 @@ public final class Store {
 
   /** Returns whether {@link #read} and {@link #update} are atomic. */
   public boolean hasAtomicKeys() {
-    return scope instanceof OneKey || (!isInStep() && records().hasAtomicKeys());
+    if (isInStep()) {
+      return scope instanceof OneKey;
+    }
+    boolean hasAtomicKeys = records().hasAtomicKeys();
+    shared.hadAtomicKeys.set(hasAtomicKeys);
+    return hasAtomicKeys;
+  }
+
+  /** Returns whether the network is already known to have atomic keys. Never blocks. */
+  public boolean isKnownToHaveAtomicKeys() {
+    return shared.hadAtomicKeys.get() && hasAtomicKeys();
   }
 
   public boolean hasLinearizableStrings() {

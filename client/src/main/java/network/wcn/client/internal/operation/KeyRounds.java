@@ -3,6 +3,7 @@ package network.wcn.client.internal.operation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import network.wcn.client.OperationException;
 import network.wcn.client.internal.Futures;
@@ -22,9 +23,9 @@ import network.wcn.port.time.Ticker;
 /**
  * Applies a key's queued atomic updates, one attempt (round) at a time. The first attempt may run
  * on a guessed state, which saves a read. After a conflict, the next attempt claims a {@link Turn}.
- * Blocks; not thread-safe.
+ * Not thread-safe.
  */
-final class KeyRounds {
+final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Step, DraftRun.Outcome> {
   private static final System.Logger LOG = System.getLogger(KeyRounds.class.getName());
 
   /** One update; {@code wanted} is what it is expected to read. */
@@ -41,6 +42,9 @@ final class KeyRounds {
   /** The parts of the key that the previous, failed attempt needed. */
   private Wanted previouslyNeeded = Wanted.NOTHING;
 
+  /** Whether the current attempt has used its guess, and has to read the key. */
+  private boolean hasGuessed;
+
   KeyRounds(MapKey key, UpdateQueues queues, Ticker ticker) {
     this.key = key;
     this.queues = queues;
@@ -48,8 +52,16 @@ final class KeyRounds {
     this.ticker = ticker;
   }
 
-  /** See {@link SerialQueues.Rounds#run}. */
-  List<CompletableFuture<DraftRun.Outcome>> run(List<Step> queued) {
+  @Override
+  public CompletableFuture<Optional<DraftRun.Outcome>> tryAtOnce(Step step) {
+    return step.operations.clock().mayBlock()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : tryGuess(step.operations, List.of(step.function))
+            .thenApply(applied -> applied.map(run -> run.outcomes().getFirst()));
+  }
+
+  @Override
+  public List<CompletableFuture<DraftRun.Outcome>> run(List<Step> queued) {
     List<Step> steps = combinable(queued);
     try {
       return attempt(steps).stream().map(CompletableFuture::completedFuture).toList();
@@ -58,6 +70,8 @@ final class KeyRounds {
       return steps.size() == 1
           ? List.of(CompletableFuture.failedFuture(e))
           : run(steps.subList(0, steps.size() / 2));
+    } finally {
+      hasGuessed = false;
     }
   }
 
@@ -77,24 +91,15 @@ final class KeyRounds {
 
   private List<DraftRun.Outcome> attempt(List<Step> steps) {
     NamespaceOperations operations = steps.getFirst().operations;
-    KeyLoader loader = new KeyLoader(operations, key, recent);
+
     List<Consumer<KeyDraft>> functions = steps.stream().map(Step::function).toList();
-    Optional<LoadedKey> guess =
-        turn.isPresent() ? Optional.empty() : recent.guess(key, operations.clock().unixMillis());
-    if (guess.isPresent()) {
-      DraftRun run = loader.runOn(guess.get(), functions);
-      // Replicas verify a guess only as the condition of a write, so an update that changes nothing
-      // must read the key.
-      if (run.missing().isEmpty()
-          && run.draft().isChanged()
-          && tryStoreGuess(operations, guess.get(), run)) {
-        return run.outcomes();
-      }
-      previouslyNeeded = run.missing().orElseGet(run.draft()::used);
+    Optional<DraftRun> guessed = Futures.await(tryGuess(operations, functions));
+    if (guessed.isPresent()) {
+      return guessed.get().outcomes();
     }
     long startNanos = ticker.nanos();
     Wanted wanted = Wanted.allOf(steps.stream().map(Step::wanted).toList()).and(previouslyNeeded);
-    KeyLoader.Loaded read = loader.load(wanted, functions);
+    KeyLoader.Loaded read = new KeyLoader(operations, key, recent).load(wanted, functions);
     Optional<Turn> claimed = turn;
     turn = Optional.empty();
     previouslyNeeded = Wanted.NOTHING;
@@ -103,7 +108,11 @@ final class KeyRounds {
     }
     UpdateId id = nextId(operations);
     Turn ownTurn = claimed.orElseGet(() -> new Turn(id.time(), 0));
-    if (store(operations, read.run(), id, ownTurn)) {
+    KeyDraft.Result update = read.run().draft().result();
+    if (Futures.await(store(operations, update, id, ownTurn))) {
+      if (update.replacesLegacyTtl()) {
+        deleteLegacyTtl(operations);
+      }
       return read.run().outcomes();
     }
     turn = Optional.of(ownTurn.afterLoss(ticker.nanos() - startNanos));
@@ -111,40 +120,71 @@ final class KeyRounds {
     return List.of();
   }
 
-  private boolean tryStoreGuess(NamespaceOperations operations, LoadedKey guess, DraftRun run) {
-    UpdateId id = nextId(operations);
-    boolean wasRight = false;
-    try {
-      wasRight = store(operations, run, id, new Turn(id.time(), 0));
-    } catch (OperationException e) {
-      // If a quota or a full disk has refused the write, continue with a read. The guess may be
-      // wrong, and on the real state the steps may need no write.
-      if (e.kind() != OperationException.Kind.INVALID
-          && e.kind() != OperationException.Kind.INTERNAL) {
-        throw e;
-      }
+  /**
+   * Runs the functions on the key's likely state, if there is a guess. Completes with the run if it
+   * was stored.
+   */
+  private CompletableFuture<Optional<DraftRun>> tryGuess(
+      NamespaceOperations operations, List<Consumer<KeyDraft>> functions) {
+    Optional<LoadedKey> guess =
+        turn.isPresent() || hasGuessed
+            ? Optional.empty()
+            : recent.guess(key, operations.clock().unixMillis());
+    hasGuessed = true;
+    if (guess.isEmpty()) {
+      return CompletableFuture.completedFuture(Optional.empty());
     }
-    recent.recordOutcome(guess, wasRight);
-    return wasRight;
+    DraftRun run = new KeyLoader(operations, key, recent).runOn(guess.get(), functions);
+    // Replicas verify a guess only as the condition of a write, so an update that changes nothing
+    // must read the key.
+    if (run.missing().isPresent() || !run.draft().isChanged()) {
+      previouslyNeeded = run.missing().orElseGet(run.draft()::used);
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
+    UpdateId id = nextId(operations);
+    return store(operations, run.draft().result(), id, new Turn(id.time(), 0))
+        .exceptionally(KeyRounds::asConflictIfRefused)
+        .thenApply(wasRight -> {
+          recent.recordOutcome(guess.get(), wasRight);
+          if (wasRight) {
+            return Optional.of(run);
+          }
+          previouslyNeeded = run.draft().used();
+          return Optional.empty();
+        });
+  }
+
+  /**
+   * Lets the attempt continue with a read if a quota or a full disk has refused its write. The
+   * guess may be wrong, and on the real state the steps may need no write.
+   */
+  private static boolean asConflictIfRefused(Throwable failure) {
+    Throwable cause = Futures.unwrap(failure);
+    if (cause instanceof OperationException e
+        && (e.kind() == OperationException.Kind.INVALID
+            || e.kind() == OperationException.Kind.INTERNAL)) {
+      return false;
+    }
+    throw new CompletionException(cause);
   }
 
   private UpdateId nextId(NamespaceOperations operations) {
     return queues.nextUpdateId(operations.clock().nextVersion(operations.single(key.key())));
   }
 
-  private boolean store(NamespaceOperations operations, DraftRun run, UpdateId id, Turn ownTurn) {
-    KeyDraft.Result result = run.draft().result();
+  /** Sends the update, and completes with whether it was applied. */
+  private CompletableFuture<Boolean> store(
+      NamespaceOperations operations, KeyDraft.Result update, UpdateId id, Turn ownTurn) {
     recent.put(key, Optional.empty());
-    if (!operations
+    return operations
         .sender()
-        .decide(new Operation.UpdateKey(result.condition(), result.change(), id, ownTurn))) {
-      return false;
-    }
-    recent.put(key, result.after());
-    if (result.replacesLegacyTtl()) {
-      deleteLegacyTtl(operations);
-    }
-    return true;
+        .decide(new Operation.UpdateKey(update.condition(), update.change(), id, ownTurn))
+        .thenApply(written -> {
+          if (written.isPresent()) {
+            recent.put(key, update.after());
+          }
+          return written.isPresent();
+        });
   }
 
   /**

@@ -163,8 +163,7 @@ public final class OperationSender {
   }
 
   private static boolean isDiskFull(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    return cause instanceof OperationException e
+    return Futures.unwrap(failure) instanceof OperationException e
         && e.refusal().filter(refusal -> refusal.kind() == Refusal.Kind.DISK_FULL).isPresent();
   }
 
@@ -183,7 +182,7 @@ public final class OperationSender {
         .begin()
         .apply(request.settlingAt(new RecordVersion(clock.unixMillis() * 1_000)))
         .handle((unused, failure) -> {
-          Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+          Throwable cause = failure == null ? null : Futures.unwrap(failure);
           // INVALID means that the network does not support such requests. Retrying
           // would block the record forever.
           if (cause == null
@@ -210,33 +209,38 @@ public final class OperationSender {
   /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
   public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
     Optional<RecordVersion> written =
-        decide(request, new UnknownOutcomes.OfRecord(request.recordKey(), request.id()));
+        Futures.await(
+            decide(request, new UnknownOutcomes.OfRecord(request.recordKey(), request.id())));
     written.ifPresent(version -> clock.expirations().onWrite(request.write(), version));
     return written;
   }
 
-  /** Runs an atomic update of a key, and returns whether it was applied; blocks. */
-  boolean decide(Operation.UpdateKey request) {
-    return decide(request, new UnknownOutcomes.OfKey(request.selection().key(), request.id()))
-        .isPresent();
+  /** Starts an atomic update of a key. Completes with the new version, or empty on a conflict. */
+  CompletableFuture<Optional<RecordVersion>> decide(Operation.UpdateKey request) {
+    return decide(request, new UnknownOutcomes.OfKey(request.selection().key(), request.id()));
   }
 
-  private Optional<RecordVersion> decide(Operation request, UnknownOutcomes.Request ifUnknown) {
-    try {
-      Answer.Decided decided = (Answer.Decided) Futures.await(run(() -> request));
-      return switch (decided.outcome()) {
-        case APPLIED -> Optional.of(decided.version());
-        case CONFLICT -> Optional.empty();
-        case UNKNOWN ->
-            throw Failures.unknownOutcome(
-                "too many later writes of the record were decided first", 1);
-      };
-    } catch (OperationException e) {
-      if (e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
-        runner.updates().ifPresent(queues -> queues.unknown().add(ifUnknown));
-      }
-      throw e;
-    }
+  private CompletableFuture<Optional<RecordVersion>> decide(
+      Operation request, UnknownOutcomes.Request ifUnknown) {
+    return run(() -> request)
+        .thenApply(answer -> versionIn((Answer.Decided) answer))
+        .whenComplete((unused, failure) -> {
+          if (failure != null
+              && Futures.unwrap(failure) instanceof OperationException e
+              && e.kind() == OperationException.Kind.UNKNOWN_OUTCOME) {
+            runner.updates().ifPresent(queues -> queues.unknown().add(ifUnknown));
+          }
+        });
+  }
+
+  private static Optional<RecordVersion> versionIn(Answer.Decided decided) {
+    return switch (decided.outcome()) {
+      case APPLIED -> Optional.of(decided.version());
+      case CONFLICT -> Optional.empty();
+      case UNKNOWN ->
+          throw Failures.unknownOutcome(
+              "too many later writes of the record were decided first", 1);
+    };
   }
 
   /** Updates the client's caches after a plain write by a record handle or a pipeline. */

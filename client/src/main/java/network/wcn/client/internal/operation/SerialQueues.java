@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -22,15 +23,15 @@ import network.wcn.port.time.Ticker;
  * Runs a client's updates of each key in arrival order. Thread-safe.
  *
  * <p>A round applies all waiting updates and stores the result with one compare-and-set, so the
- * callers of one client never conflict with each other. Each key with pending updates has one
- * virtual thread.
+ * callers of one client never conflict with each other. The first update of an idle key may be
+ * tried at once. All other rounds run on one virtual thread per key.
  *
  * @param <K> the key
  * @param <S> one update
  * @param <R> the result of an update
  */
 final class SerialQueues<K, S, R> {
-  /** The attempts for one key. Used by one thread. */
+  /** The attempts for one key, which are made one at a time. */
   @FunctionalInterface
   interface Rounds<S, R> {
     /**
@@ -38,6 +39,14 @@ final class SerialQueues<K, S, R> {
      * list after a conflict.
      */
     List<CompletableFuture<R>> run(List<S> steps);
+
+    /**
+     * Makes an attempt that needs no thread to wait for it. An empty result leaves the step to
+     * {@link #run}.
+     */
+    default CompletableFuture<Optional<R>> tryAtOnce(S step) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
   }
 
   private record Waiting<S, R>(S step, Deadline deadline, CompletableFuture<R> outcome) {}
@@ -60,17 +69,17 @@ final class SerialQueues<K, S, R> {
     }
     Waiting<S, R> update =
         new Waiting<>(step, Deadline.after(ticker, timeout), new CompletableFuture<>());
-    AtomicBoolean isFirst = new AtomicBoolean();
-    arrived.compute(
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    arrived.merge(
         key,
-        (unused, queue) -> {
-          isFirst.set(queue == null);
-          Deque<Waiting<S, R>> next = queue == null ? new ArrayDeque<>() : queue;
-          next.add(update);
-          return next;
+        new ArrayDeque<>(0),
+        (queue, unused) -> {
+          isFirst.set(false);
+          queue.add(update);
+          return queue;
         });
     if (isFirst.get()) {
-      Futures.CALLBACKS.execute(new Worker(key, rounds.get()));
+      new Worker(key, rounds.get()).begin(update);
     } else {
       var unused =
           update
@@ -113,6 +122,31 @@ final class SerialQueues<K, S, R> {
     Worker(K key, Rounds<S, R> rounds) {
       this.rounds = rounds;
       this.key = key;
+    }
+
+    /**
+     * Tries the first update on the caller's thread, and starts this worker's thread only if work
+     * remains.
+     */
+    void begin(Waiting<S, R> first) {
+      Runnable laterRounds = Futures.withContext(this);
+      var unused =
+          CompletableFuture.completedFuture(first.step)
+              .thenCompose(rounds::tryAtOnce)
+              .whenComplete((result, failure) -> {
+                if (failure == null && result.isEmpty()) {
+                  waiting.add(first);
+                }
+                // Free the key first, so that the caller's next update finds it idle.
+                if (takeArrived()) {
+                  Futures.CALLBACKS.execute(laterRounds);
+                }
+                if (failure == null) {
+                  result.ifPresent(first.outcome::complete);
+                } else {
+                  first.outcome.completeExceptionally(failure);
+                }
+              });
     }
 
     @Override

@@ -55,7 +55,7 @@ public final class UpdateQueues {
   }
 
   CompletableFuture<DraftRun.Outcome> submit(MapKey key, KeyRounds.Step step) {
-    return keys.submit(key, step, () -> new KeyRounds(key, this, ticker)::run);
+    return keys.submit(key, step, () -> new KeyRounds(key, this, ticker));
   }
 
   /** Returns the ID for the next attempt to update a key. */
