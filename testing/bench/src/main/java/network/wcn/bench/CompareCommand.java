@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
       "Compares wcn server, separate node and database processes, and etcd. Starts a"
           + " five-member cluster of each on this machine in turn, and measures it cold and"
           + " warm under the same workloads.",
-      "With --stores, also compares the gateway of one machine with Valkey, and of three with Cassandra.",
+      "With --stores, also compares the gateway of one machine with Valkey and Kvrocks, and of three with Cassandra.",
       "The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
     },
     mixinStandardHelpOptions = true,
@@ -102,6 +102,13 @@ final class CompareCommand implements Callable<Integer> {
   private String valkey = "";
 
   @Option(
+      names = "--kvrocks",
+      paramLabel = "PROGRAM",
+      defaultValue = "kvrocks",
+      description = "The Kvrocks server (default: the one on PATH).")
+  private String kvrocks = "";
+
+  @Option(
       names = "--cassandra",
       paramLabel = "DIR",
       description = "The lib directory of Cassandra 5.")
@@ -160,6 +167,7 @@ final class CompareCommand implements Callable<Integer> {
             basePort,
             etcd,
             valkey,
+            kvrocks,
             cassandra.map(jars -> new Cassandra(jars.toAbsolutePath(), cassandraJava)),
             reference.map(this::checkedReference));
     Comparison.Clients clients =

@@ -37,6 +37,7 @@ public final class Comparison {
    * @param directory the parent of the temporary data directory
    * @param etcd the name or path of the etcd executable
    * @param valkey the name or path of the Valkey server
+   * @param kvrocks the name or path of the Kvrocks server
    * @param reference the directory with the reference's executables
    */
   public record Setup(
@@ -44,6 +45,7 @@ public final class Comparison {
       int basePort,
       String etcd,
       String valkey,
+      String kvrocks,
       Optional<Cassandra> cassandra,
       Optional<Path> reference) {}
 
@@ -97,6 +99,9 @@ public final class Comparison {
       if (contenders.contains(Contender.VALKEY)) {
         report.put("valkey", printVersion(place, setup.valkey()));
       }
+      if (contenders.contains(Contender.KVROCKS)) {
+        report.put("kvrocks", printVersion(place, setup.kvrocks()));
+      }
       if (contenders.contains(Contender.CASSANDRA)) {
         Cassandra cassandra = setup.cassandra().orElseThrow();
         Path _ = cassandra.memoryAgent();
@@ -107,7 +112,7 @@ public final class Comparison {
       }
     } catch (IOException e) {
       throw new CommandException(
-          "put Go and the other stores on PATH (or name them with --etcd, --valkey and --cassandra); or leave them out with"
+          "put Go and the other stores on PATH (or name them with --etcd, --valkey, --kvrocks and --cassandra); or leave them out with"
               + " --stores server,separate. "
               + e.getMessage(),
           e);
@@ -154,6 +159,7 @@ public final class Comparison {
         case GATEWAY_1 -> new RedisServers(place, setup.basePort()).startGateways(1);
         case GATEWAY_3 -> new RedisServers(place, setup.basePort()).startGateways(3);
         case VALKEY -> new RedisServers(place, setup.basePort()).startValkey(setup.valkey());
+        case KVROCKS -> new RedisServers(place, setup.basePort()).startKvrocks(setup.kvrocks());
         case CASSANDRA -> setup.cassandra().orElseThrow().start(place, setup.basePort());
       };
     }

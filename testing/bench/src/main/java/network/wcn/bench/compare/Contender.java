@@ -19,6 +19,8 @@ public enum Contender {
   GATEWAY_1,
   /** One Valkey server. */
   VALKEY,
+  /** One Kvrocks server. */
+  KVROCKS,
   /** Three {@code wcn server} processes, called through their gateways. */
   GATEWAY_3,
   /** Three nodes of Cassandra. */
@@ -26,15 +28,15 @@ public enum Contender {
 
   boolean supports(Load load) {
     if (load.isOnlyForRedis()) {
-      // An endless script makes Valkey refuse all other commands.
+      // An endless script makes Valkey and Kvrocks stop serving other commands.
       return this == GATEWAY_1
           || this == GATEWAY_3
-          || (this == VALKEY && load != Load.READS_BESIDE_SCRIPTS);
+          || ((this == VALKEY || this == KVROCKS) && load != Load.READS_BESIDE_SCRIPTS);
     }
     return switch (this) {
       case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
       case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();
-      case GATEWAY_1, VALKEY, GATEWAY_3, CASSANDRA -> !load.hasMaps();
+      case GATEWAY_1, VALKEY, KVROCKS, GATEWAY_3, CASSANDRA -> !load.hasMaps();
     };
   }
 
@@ -44,7 +46,7 @@ public enum Contender {
 
   /** Returns whether the store runs on a JVM, and therefore needs a warm-up. */
   boolean isJava() {
-    return this != ETCD && this != REFERENCE && this != VALKEY;
+    return this != ETCD && this != REFERENCE && this != VALKEY && this != KVROCKS;
   }
 
   /** Returns the name on the command line. */

@@ -10,6 +10,7 @@ public enum Load {
   RECORDS_1(1),
   RECORDS_100(100),
   RECORDS_400(400),
+  READS_100(100),
   WRITES_100(100),
   /** Writes a new key if it is absent. */
   LOCKS_100(100),
@@ -36,7 +37,13 @@ public enum Load {
 
   Mix mix() {
     return switch (this) {
-      case FIRST_MINUTE, RECORDS_1, RECORDS_100, RECORDS_400, READS_10, READS_BESIDE_SCRIPTS ->
+      case FIRST_MINUTE,
+          RECORDS_1,
+          RECORDS_100,
+          RECORDS_400,
+          READS_100,
+          READS_10,
+          READS_BESIDE_SCRIPTS ->
           Mix.RECORDS;
       case WRITES_100, LOCKS_100, SCRIPTS_100 -> Mix.WRITES;
       case FIELDS_100 -> Mix.FIELDS;
@@ -49,7 +56,7 @@ public enum Load {
   }
 
   boolean isOnlyReads() {
-    return this == READS_10 || this == READS_BESIDE_SCRIPTS;
+    return this == READS_100 || this == READS_10 || this == READS_BESIDE_SCRIPTS;
   }
 
   /** Returns whether the workload uses maps. If so, calls are made as by the reference's client. */

@@ -14,6 +14,9 @@ record RedisServers(Workspace place, int basePort) {
   /** Puts the gateway ports between the ports of the first machine and those of the second. */
   private static final int GATEWAY_OFFSET = 90;
 
+  /** A worker of Kvrocks waits for its sync, so only many workers can share syncs. */
+  private static final int KVROCKS_WORKERS = 64;
+
   Store startValkey(String program) throws IOException, InterruptedException {
     ProcessBuilder command =
         new ProcessBuilder(
@@ -30,7 +33,26 @@ record RedisServers(Workspace place, int basePort) {
             "",
             "--dir",
             place.resolve(".").toString());
-    List<ProcessHandle> server = List.of(place.startServer("valkey", command));
+    return startSingle("valkey", command);
+  }
+
+  Store startKvrocks(String program) throws IOException, InterruptedException {
+    Path settings =
+        Files.write(
+            place.resolve("kvrocks.conf"),
+            List.of(
+                "bind " + HOST,
+                "port " + basePort,
+                "dir \"" + place.resolve("data") + "\"",
+                "log-dir stdout",
+                "workers " + KVROCKS_WORKERS,
+                "rocksdb.write_options.sync yes"));
+    return startSingle("kvrocks", new ProcessBuilder(program, "-c", settings.toString()));
+  }
+
+  private Store startSingle(String name, ProcessBuilder command)
+      throws IOException, InterruptedException {
+    List<ProcessHandle> server = List.of(place.startServer(name, command));
     return new GoClientStore(
         place, server, "redis", List.of(place.awaitPort(HOST, basePort, server)));
   }

@@ -102,7 +102,8 @@ public final class Workspace implements AutoCloseable {
   }
 
   /** Waits until one of {@code servers} accepts TCP connections, and returns {@code host:port}. */
-  String awaitPort(String host, int port, List<ProcessHandle> servers) throws InterruptedException {
+  public String awaitPort(String host, int port, List<ProcessHandle> servers)
+      throws InterruptedException {
     awaitStart(host + ":" + port, () -> isListening(host, port), servers);
     return host + ":" + port;
   }
