@@ -1,0 +1,204 @@
+package network.wcn.bench.counts;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.tools.attach.AttachNotSupportedException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.bench.compare.Machines;
+import network.wcn.bench.compare.Workspace;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.tck.process.ChildProcess;
+import network.wcn.tck.process.TestPorts;
+
+/**
+ * Real machines, and one caller of the first gateway. With one caller, no operation shares a packet
+ * or a sync with another, so the counts hardly depend on timing. They include the servers'
+ * background work.
+ */
+final class CountedNetwork implements AutoCloseable {
+  // The port layout of wcn network init on loopback.
+  private static final int PORT_STEP = 100;
+  private static final int METRICS_OFFSET = 12;
+  private static final int GATEWAY_OFFSET = 41;
+
+  /**
+   * Servers cache RocksDB's statistics for a second, so each load between two readings takes
+   * longer.
+   */
+  private static final Duration MIN_LOAD_TIME = Duration.ofMillis(1_100);
+
+  /** The work of all machines for one operation. The last three are calls of RocksDB. */
+  record Counts(
+      double allocatedBytes, double wakeUps, double lookups, double seeks, double writes) {}
+
+  private final Path directory;
+  private final Workspace place;
+  private final Socket gateway = new Socket();
+  private final List<CountedServer> servers = new ArrayList<>();
+  private long sequence;
+
+  CountedNetwork(Path directory) throws IOException {
+    this.directory = directory;
+    this.place = new Workspace(directory);
+  }
+
+  /** Starts the machines. {@code wcn} makes the command for the given arguments. */
+  void start(int count, Function<List<String>, ProcessBuilder> wcn)
+      throws IOException, InterruptedException, AttachNotSupportedException {
+    Path network = directory.resolve("network");
+    int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
+    List<String> hosts = IntStream.range(0, count).mapToObj(Machines::host).toList();
+    String _ =
+        place.run(
+            wcn.apply(
+                List.of(
+                    "network",
+                    "init",
+                    "--gateway",
+                    "--host=" + String.join(",", hosts),
+                    "--out=" + network,
+                    "--base-port=" + basePort)));
+    List<ProcessHandle> processes = new ArrayList<>();
+    for (String host : hosts) {
+      ProcessBuilder server = wcn.apply(List.of("server", "--dir=" + network.resolve(host)));
+      server
+          .environment()
+          .putAll(
+              Map.of(
+                  "EVENT_LOOPS",
+                  "1",
+                  "ROCKSDB_ENABLE_METRICS",
+                  "true",
+                  "JDK_JAVA_OPTIONS",
+                  "-Djava.rmi.server.hostname=127.0.0.1"));
+      processes.add(place.startServer(host, server));
+    }
+    place.await(wcn.apply(List.of("network", "status", "--wait", "--dir=" + network)), processes);
+    for (int machine = 0; machine < count; machine++) {
+      servers.add(
+          new CountedServer(
+              processes.get(machine).pid(), basePort + machine * PORT_STEP + METRICS_OFFSET));
+    }
+    String _ = place.awaitPort(hosts.getFirst(), basePort + GATEWAY_OFFSET, processes);
+    gateway.connect(
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), basePort + GATEWAY_OFFSET));
+    gateway.setSoTimeout(60_000);
+  }
+
+  /** Sends pipelines of all commands, so that the JIT compiles their code. */
+  void warmUp(Duration time) throws IOException {
+    Deadline end = Deadline.after(Ticker.system(), time);
+    while (!end.hasPassed(Ticker.system())) {
+      for (CountedCommand command : CountedCommand.values()) {
+        send(command, command.usualValueBytes, CountedCommand.KEYS);
+        for (int i = 0; i < 20; i++) {
+          send(command, command.usualValueBytes, 1);
+        }
+      }
+    }
+  }
+
+  Counts count(CountedCommand command, int valueBytes, int minOperations) throws IOException {
+    send(CountedCommand.SET, valueBytes, CountedCommand.KEYS);
+    int _ = run(command, valueBytes, 1);
+    List<PrometheusText> before = metrics();
+    Map<Path, Long> wakeUpsBefore = wakeUps();
+    long bytesBefore = allocatedBytes();
+    double operations = run(command, valueBytes, minOperations);
+    long bytes = allocatedBytes() - bytesBefore;
+    long wakeUps =
+        wakeUps().entrySet().stream()
+            .mapToLong(
+                thread -> thread.getValue() - wakeUpsBefore.getOrDefault(thread.getKey(), 0L))
+            .sum();
+    List<PrometheusText> after = metrics();
+    ToDoubleFunction<String> calls = name -> (sum(after, name) - sum(before, name)) / operations;
+    return new Counts(
+        bytes / operations,
+        wakeUps / operations,
+        calls.applyAsDouble("wcn_rocksdb_number_keys_read"),
+        calls.applyAsDouble("wcn_rocksdb_number_db_seek"),
+        calls.applyAsDouble("wcn_rocksdb_write_self"));
+  }
+
+  /** Counts the system calls per operation with strace, which slows the servers down. */
+  double countSystemCalls(CountedCommand command, int minOperations)
+      throws IOException, InterruptedException {
+    send(CountedCommand.SET, command.usualValueBytes, CountedCommand.KEYS);
+    ProcessBuilder trace =
+        new ProcessBuilder(
+            "strace", "--follow-forks", "--summary-only", "--summary-columns=calls,name");
+    servers.forEach(server -> trace.command().add("--attach=" + server.pid()));
+    try (ChildProcess strace = ChildProcess.start(trace)) {
+      Matcher _ = strace.awaitLine(Pattern.compile(servers.getLast().pid() + " attached"));
+      int operations = run(command, command.usualValueBytes, minOperations);
+      strace.handle().destroy();
+      return Double.parseDouble(strace.awaitLine(Pattern.compile("(\\d+) total")).group(1))
+          / operations;
+    }
+  }
+
+  /** Sends one request at a time, and returns their number. */
+  private int run(CountedCommand command, int valueBytes, int minOperations) throws IOException {
+    Deadline end = Deadline.after(Ticker.system(), MIN_LOAD_TIME);
+    int operations = 0;
+    for (; operations < minOperations || !end.hasPassed(Ticker.system()); operations++) {
+      send(command, valueBytes, 1);
+    }
+    return operations;
+  }
+
+  private void send(CountedCommand command, int valueBytes, int pipelined) throws IOException {
+    String value = "v".repeat(valueBytes);
+    for (int i = 0; i < pipelined; i++) {
+      gateway.getOutputStream().write(command.request(sequence++, value));
+    }
+    String replies = command.reply(value).repeat(pipelined);
+    assertThat(new String(gateway.getInputStream().readNBytes(replies.length()), US_ASCII))
+        .isEqualTo(replies);
+  }
+
+  private long allocatedBytes() {
+    return servers.stream().mapToLong(CountedServer::allocatedBytes).sum();
+  }
+
+  private Map<Path, Long> wakeUps() throws IOException {
+    Map<Path, Long> all = new HashMap<>();
+    for (CountedServer server : servers) {
+      all.putAll(server.wakeUpsByThread());
+    }
+    return all;
+  }
+
+  private List<PrometheusText> metrics() {
+    return servers.stream().map(CountedServer::metrics).toList();
+  }
+
+  private static double sum(List<PrometheusText> pages, String name) {
+    return pages.stream().mapToDouble(page -> page.values(name).findFirst().orElseThrow()).sum();
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (place) {
+      gateway.close();
+    }
+  }
+}
