@@ -18,6 +18,9 @@ public final class Bytes implements Comparable<Bytes>, Payload {
 
   private final byte[] content;
 
+  /** Cached as in {@link String}; 0 until it is computed. */
+  private int hash;
+
   private Bytes(byte[] content) {
     this.content = content;
   }
@@ -150,7 +153,12 @@ public final class Bytes implements Comparable<Bytes>, Payload {
 
   @Override
   public int hashCode() {
-    return Arrays.hashCode(content);
+    int known = hash;
+    if (known == 0) {
+      known = Arrays.hashCode(content);
+      hash = known;
+    }
+    return known;
   }
 
   /** Returns the content in hex. Above 16 bytes, only a prefix and the size are shown. */

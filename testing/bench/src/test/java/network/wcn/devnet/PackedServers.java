@@ -50,6 +50,11 @@ public final class PackedServers {
     classes
         .archive()
         .ifPresent(archive ->
-            command.addAll(1, List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable")));
+            command.addAll(
+                1,
+                List.of(
+                    "-XX:+UseCompactObjectHeaders",
+                    "-XX:SharedArchiveFile=" + archive,
+                    "-Xlog:disable")));
   }
 }

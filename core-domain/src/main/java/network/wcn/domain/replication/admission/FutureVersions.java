@@ -56,10 +56,10 @@ public final class FutureVersions {
         || write.version().isNone()) {
       return false;
     }
+    // The bound covers the whole shard, and so also the header of a field's map.
     Optional<RecordVersion> bound = records.versionBound(write.recordKey());
     if (bound.isPresent() && !isAhead(bound.get(), nowUnixSeconds)) {
-      return false; // The shard, which also holds the header of a field's map, has no future
-                    // version.
+      return false;
     }
     RecordReader visibleRecords =
         write.recordKey() instanceof RecordKey.Field field
