@@ -46,7 +46,7 @@ public abstract class RpcCallSuite extends RpcFixture {
   }
 
   @Test
-  void theServiceLearnsWhoCallsWhat() {
+  void theServiceSeesThePeerIdAndTheMethod() {
     AtomicReference<RpcMethod> method = new AtomicReference<>();
     AtomicReference<PeerId> peer = new AtomicReference<>();
     TestService database =
@@ -118,7 +118,7 @@ public abstract class RpcCallSuite extends RpcFixture {
   }
 
   @Test
-  void manyCallsAtOnceAreEachAnsweredLaterWithTheirOwn() {
+  void answersOutOfOrderReachTheRightCalls() {
     TestService database = TestService.database().keepingCalls();
     RpcLink link = openLink(serve(database).port());
     List<RecordedOutcome> outcomes = new ArrayList<>();
@@ -170,7 +170,7 @@ public abstract class RpcCallSuite extends RpcFixture {
   }
 
   @Test
-  void aLargerAnswerFailsTheCall() {
+  void anOversizedAnswerFailsTheCall() {
     TestService database =
         TestService.database().serving(call -> call.answer(pattern(MAX_FRAME_BYTES + 1)));
     RpcLink link = openLink(serve(database).port());
@@ -198,7 +198,7 @@ public abstract class RpcCallSuite extends RpcFixture {
   }
 
   @Test
-  void aServerEndsWhatTakesLongerThanItsLimit() {
+  void aServerEndsACallThatExceedsItsTimeLimit() {
     TestService database = TestService.database().keepingCalls().limiting(SHORT);
     RpcLink link = openLink(serve(database).port());
 
@@ -213,10 +213,10 @@ public abstract class RpcCallSuite extends RpcFixture {
   void callsBeyondTheLinksLimitFailAtOnce() {
     TestService database = TestService.database().keepingCalls();
     RpcServer server = serve(database);
-    LinkSettings narrow =
+    LinkSettings twoCallsAtMost =
         new LinkSettings(
             Duration.ofSeconds(5), Duration.ofMillis(50), 2, Duration.ofSeconds(5), Priority.LOW);
-    RpcLink link = clientTransport().dial(target(server.port()), narrow);
+    RpcLink link = clientTransport().dial(target(server.port()), twoCallsAtMost);
     assertTrue(link.awaitOpen(in(LONG)));
     RecordedOutcome first = call(link, StorageMethod.GET, Bytes.utf8("1"));
     RecordedOutcome second = call(link, StorageMethod.GET, Bytes.utf8("2"));
@@ -235,12 +235,12 @@ public abstract class RpcCallSuite extends RpcFixture {
   @Test
   void callsBeyondTheServersLimitHaveNoAnswer() {
     TestService database = TestService.database().keepingCalls();
-    ServerSettings roomy = roomyServer(0);
+    ServerSettings defaults = roomyServer(0);
     RpcServer server =
         serverTransport()
             .serve(
                 new ServerSettings(
-                    "primary", 0, LONG, 10, 10, 10, 2, roomy.idleTimeout(), Priority.HIGH),
+                    "primary", 0, LONG, 10, 10, 10, 2, defaults.idleTimeout(), Priority.HIGH),
                 List.of(database));
     RpcLink one = openLink(server.port());
     RpcLink two = openLink(server.port());
@@ -263,7 +263,7 @@ public abstract class RpcCallSuite extends RpcFixture {
   }
 
   @Test
-  void anOutcomeMayMakeTheNextCall() {
+  void aCompletionCallbackMayStartAnotherCall() {
     RpcLink link = openLink(serve(TestService.database()).port());
     RecordedOutcome last = new RecordedOutcome();
     CompletableFuture<Bytes> first = new CompletableFuture<>();
@@ -276,16 +276,16 @@ public abstract class RpcCallSuite extends RpcFixture {
 
   @Test
   void aServiceMayAnswerWithTheAnswerOfAnotherServer() {
-    RpcLink onward = openLink(serve(TestService.database()).port());
-    TestService outer =
+    RpcLink backendLink = openLink(serve(TestService.database()).port());
+    TestService proxy =
         TestService.database()
             .serving(call -> {
               CompletableFuture<Bytes> answer = new CompletableFuture<>();
               var _ = answer.thenAccept(response -> call.answer(response.concat(Bytes.utf8("!"))));
-              onward.call(
+              backendLink.call(
                   call.method(), call.request(), call.deadline(), CallOutcome.completing(answer));
             });
-    RpcLink link = openLink(serve(outer).port());
+    RpcLink link = openLink(serve(proxy).port());
     assertEquals(Bytes.utf8("hi!"), answerTo(link, Bytes.utf8("hi")));
   }
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Tests that every RPC transport must pass: who may connect, and how connections end. */
 public abstract class RpcConnectionSuite extends RpcFixture {
   @Test
-  void aServerTakesAFreePortAndNoneThatIsTaken() {
+  void bindingAPortInUseFails() {
     RpcServer server = serve(TestService.database());
     RpcTransport second = serverTransport();
     assertNotEquals(0, server.port());
@@ -49,7 +49,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   @Tag("certificates")
   @Tag("mutual-tls")
   @Test
-  void whoConnectsIsProven() {
+  void theServerAuthenticatesTheClient() {
     TestService database = TestService.database();
 
     openLink(serve(database).port());
@@ -60,7 +60,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   @Tag("certificates")
   @Tag("own-database")
   @Test
-  void anotherPeerThanTheWantedOneIsNeverTalkedTo() {
+  void theClientRejectsAServerWithTheWrongPeerId() {
     TestService database = TestService.database();
     RpcServer server = serve(database);
     LinkTarget wrong = new LinkTarget(key(9).peerId(), address(server.port()), Api.DATABASE);
@@ -75,7 +75,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   }
 
   @Test
-  void whoConnectsAgainIsProvenAgainAtOnce() {
+  void reconnectingSucceedsAtTheFirstAttempt() {
     TestService database = TestService.database();
     RpcServer server = serve(database);
     RpcTransport client = clientTransport();
@@ -143,7 +143,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   }
 
   @Test
-  void aLinkComesBackAfterItsServerDid() {
+  void aLinkReconnectsAfterAServerRestart() {
     TestService database = TestService.database().keepingCalls();
     int port = TestPorts.reserve();
     RpcServer first = serverTransport().serve(roomyServer(port), List.of(database));
@@ -160,9 +160,9 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   }
 
   @Test
-  void connectionsBeyondTheLimitOrThatOfAnAddressStayOut() {
-    for (ServerSettings narrow : List.of(connections(1, 10, 100), connections(10, 1, 100))) {
-      RpcServer server = serverTransport().serve(narrow, List.of(TestService.database()));
+  void totalAndPerAddressConnectionLimitsAreEnforced() {
+    for (ServerSettings limited : List.of(connections(1, 10, 100), connections(10, 1, 100))) {
+      RpcServer server = serverTransport().serve(limited, List.of(TestService.database()));
       RpcLink first = openLink(server.port());
       RpcLink second = clientTransport().dial(target(server.port()), patientLink());
       assertFalse(second.awaitOpen(in(SHORT)));
@@ -172,7 +172,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   }
 
   @Test
-  void aDrainedServerEndsWhatRunsAndTakesNoMore() {
+  void aDrainingServerFinishesRunningCallsAndRejectsNewOnes() {
     TestService database = TestService.database().keepingCalls();
     RpcServer server = serve(database);
     RpcLink link = openLink(server.port());
@@ -193,7 +193,7 @@ public abstract class RpcConnectionSuite extends RpcFixture {
   }
 
   @Test
-  void aClosedTransportTakesItsServersAndLinksAlong() {
+  void closingATransportClosesItsServersAndLinks() {
     RpcTransport serving = serverTransport();
     RpcServer server =
         serving.serve(roomyServer(TestPorts.reserve()), List.of(TestService.database()));

@@ -49,14 +49,14 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   @Test
-  void aServerMaySpeakBeforeItIsSpokenTo() {
-    TestService talker =
+  void aServerMaySendTheFirstFrame() {
+    TestService greetingService =
         TestService.database()
             .streaming(stream -> {
               stream.frames().send(Bytes.utf8("welcome " + stream.peer()));
               stream.frames().finish();
             });
-    RpcLink link = openLink(serve(talker).port());
+    RpcLink link = openLink(serve(greetingService).port());
 
     try (FrameStream frames = link.open(StorageMethod.READ_DATA, in(LONG))) {
       assertEquals(Optional.of(Bytes.utf8("welcome " + CLIENT_KEY.peerId())), frames.receive());
@@ -65,10 +65,10 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   @Test
-  void aServerNoticesWithoutSpeakingThatNobodyListensAnyMore() {
+  void aServerDetectsADisconnectWithoutSending() {
     CompletableFuture<Boolean> couldSendAtFirst = new CompletableFuture<>();
     CompletableFuture<Boolean> canSendAtLast = new CompletableFuture<>();
-    TestService patient =
+    TestService waitingService =
         TestService.database()
             .streaming(stream -> {
               couldSendAtFirst.complete(stream.frames().canSend());
@@ -78,7 +78,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
                           Ticker.system(), Duration.ofMillis(1), () -> !stream.frames().canSend());
               canSendAtLast.complete(stream.frames().canSend());
             });
-    RpcLink link = openLink(serve(patient).port());
+    RpcLink link = openLink(serve(waitingService).port());
 
     FrameStream frames = link.open(StorageMethod.READ_DATA, in(LONG));
     frames.finish();
@@ -91,7 +91,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   @Test
-  void streamsOfWhichOneFrameWasReadAreOver() {
+  void aStreamIsFreedEvenIfItsEndIsNeverRead() {
     TestService answering =
         TestService.database()
             .streaming(stream -> {
@@ -113,7 +113,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   @Test
-  void aStreamIsOverThatTheServerEndsAfterTheCallerHasLeft() {
+  void aStreamIsFreedIfTheServerFinishesAfterTheCallerCloses() {
     CompletableFuture<Boolean> hasLeft = new CompletableFuture<>();
     TestService late =
         TestService.database()
@@ -199,7 +199,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
 
   @Tag("concurrent-calls")
   @Test
-  void callsGoOnBesideAStreamThatNobodyReads() throws InterruptedException {
+  void aStalledStreamDoesNotBlockOtherCalls() throws InterruptedException {
     CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
     TestService database = TestService.database().streaming(_ -> mayEnd.join());
     RpcLink link = openLink(serve(database).port());
@@ -227,8 +227,8 @@ public abstract class RpcStreamSuite extends RpcFixture {
   }
 
   @Test
-  void aStreamThatIsBrokenOffBreaksAtTheOtherEnd() {
-    CompletableFuture<LinkException> atServer = new CompletableFuture<>();
+  void resettingAStreamFailsThePeersRead() {
+    CompletableFuture<LinkException> serverFailure = new CompletableFuture<>();
     TestService reader =
         TestService.database()
             .streaming(stream -> {
@@ -237,7 +237,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
                   stream.frames().send(Bytes.utf8("got it"));
                 }
               } catch (LinkException fault) {
-                atServer.complete(fault);
+                serverFailure.complete(fault);
               }
             });
     RpcLink link = openLink(serve(reader).port());
@@ -248,17 +248,17 @@ public abstract class RpcStreamSuite extends RpcFixture {
     frames.close();
     frames.close();
 
-    assertTrue(atServer.join().getMessage() != null);
+    assertTrue(serverFailure.join().getMessage() != null);
     assertThrows(LinkException.class, () -> frames.send(Bytes.utf8("second")));
     assertThrows(LinkException.class, frames::receive);
     assertEquals(Bytes.utf8("x"), answerTo(link, Bytes.utf8("x")));
   }
 
   @Test
-  void aServiceThatLeavesBreaksTheClientsEnd() {
-    TestService leaver =
+  void aStreamFailsIfItsHandlerReturnsWithoutFinishing() {
+    TestService returningService =
         TestService.database().streaming(stream -> stream.frames().send(Bytes.utf8("bye")));
-    RpcLink link = openLink(serve(leaver).port());
+    RpcLink link = openLink(serve(returningService).port());
 
     try (FrameStream frames = link.open(StorageMethod.READ_DATA, in(LONG))) {
       assertThrows(
@@ -274,7 +274,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
   @Test
   void aLostConnectionBreaksItsStreams() throws InterruptedException {
     CountDownLatch arrived = new CountDownLatch(2);
-    CompletableFuture<LinkException> atServer = new CompletableFuture<>();
+    CompletableFuture<LinkException> serverFailure = new CompletableFuture<>();
     TestService reader =
         TestService.database()
             .streaming(stream -> {
@@ -284,7 +284,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
                   // The caller never ends its side.
                 }
               } catch (LinkException fault) {
-                atServer.complete(fault);
+                serverFailure.complete(fault);
               }
             });
     RpcServer server = serve(reader);
@@ -299,7 +299,7 @@ public abstract class RpcStreamSuite extends RpcFixture {
 
     assertThrows(LinkException.class, second::receive);
     assertThrows(LinkException.class, frames::receive);
-    assertNotNull(atServer.join());
+    assertNotNull(serverFailure.join());
   }
 
   private static void echo(InboundStream stream) {
@@ -314,12 +314,12 @@ public abstract class RpcStreamSuite extends RpcFixture {
   /** Waits until {@code writer} has been blocked, without sending, for 1,000 consecutive polls. */
   private void awaitBlocked(Thread writer, AtomicInteger sent) {
     int last = -1;
-    int quiet = 0;
+    int blockedPolls = 0;
     Deadline deadline = in(LONG);
-    while (quiet < 1_000) {
+    while (blockedPolls < 1_000) {
       assertFalse(deadline.hasPassed(Ticker.system()), "the writer is never blocked");
-      boolean still = writer.getState() == Thread.State.WAITING && sent.get() == last;
-      quiet = still ? quiet + 1 : 0;
+      boolean isBlocked = writer.getState() == Thread.State.WAITING && sent.get() == last;
+      blockedPolls = isBlocked ? blockedPolls + 1 : 0;
       last = sent.get();
       LockSupport.parkNanos(100_000);
     }

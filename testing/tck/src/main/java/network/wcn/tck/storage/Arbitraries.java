@@ -13,8 +13,8 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 
 /**
- * Makes random records for tests of storage engines: few different ones, so that writes often
- * conflict.
+ * Generates random records for storage engine tests. They are drawn from a small set, so that
+ * writes often conflict.
  */
 final class Arbitraries {
   /** The current time of the tests, in Unix seconds. */

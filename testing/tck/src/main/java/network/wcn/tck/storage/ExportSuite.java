@@ -127,7 +127,7 @@ public abstract class ExportSuite extends StoreSuite {
   }
 
   @Test
-  void anExportShowsTheStateItBeganWith() {
+  void anExportReadsASnapshot() {
     List<ExportedRecord> rows = rowsInOrder();
     importInto(store, rows);
     List<ExportedRecord> seen = new ArrayList<>();
@@ -152,7 +152,7 @@ public abstract class ExportSuite extends StoreSuite {
   }
 
   @Test
-  void severalExportsWalkAtOnce() {
+  void severalExportsCanBeOpenAtOnce() {
     importInto(store, rowsInOrder());
     try (ExportCursor first = store.export(PositionRange.ALL);
         ExportCursor second = store.export(PositionRange.ALL)) {
@@ -172,7 +172,7 @@ public abstract class ExportSuite extends StoreSuite {
   }
 
   @Test
-  void anExportOfAClosedStoreSaysSo() {
+  void closingTheStoreFailsItsOpenExports() {
     apply(single("a"), value("v", 100, 1));
     ExportCursor cursor = store.export(PositionRange.ALL);
     store.close();

@@ -41,8 +41,8 @@ public class FakeRecordStore implements RecordStore {
   private Optional<List<StoreMetric>> metrics = Optional.empty();
   private boolean closed;
 
-  /** Opens what is on {@code disk}, which only one store can do at a time. */
-  @SuppressWarnings("this-escape") // The disk only remembers who has it.
+  /** Opens and locks {@code disk}. Only one store can have it open at a time. */
+  @SuppressWarnings("this-escape") // The disk only stores the reference.
   public FakeRecordStore(FakeDisk disk, WallClock clock) {
     this.disk = disk;
     this.clock = clock;
@@ -172,7 +172,7 @@ public class FakeRecordStore implements RecordStore {
     checkUsable();
     disk.rows()
         .keySet()
-        .removeIf(place -> ranges.stream().anyMatch(range -> range.contains(place.position())));
+        .removeIf(sortKey -> ranges.stream().anyMatch(range -> range.contains(sortKey.position())));
   }
 
   @Override

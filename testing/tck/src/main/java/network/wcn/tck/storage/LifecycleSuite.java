@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Tests how a storage engine opens, closes, purges old records, and serves many threads. */
 public abstract class LifecycleSuite extends StoreSuite {
   private static final RecordKey KEY = single("key");
-  private static final long DAY = 86_400;
+  private static final long DAY_SECONDS = 86_400;
 
   protected LifecycleSuite(StoreFactory factory) {
     super(factory);
@@ -57,7 +57,7 @@ public abstract class LifecycleSuite extends StoreSuite {
   }
 
   @Test
-  void twoStoresAreApart() {
+  void twoStoresAreIsolated() {
     try (RecordStore other = open("other")) {
       apply(KEY, value("v", 100, 1));
       assertEquals(Optional.empty(), other.read(KEY));
@@ -65,7 +65,7 @@ public abstract class LifecycleSuite extends StoreSuite {
   }
 
   @Test
-  void aClosedStoreSaysSo() {
+  void callsOnAClosedStoreFail() {
     store.close();
     store.close();
     assertFault(StoreException.Kind.CLOSED, () -> store.read(KEY));
@@ -93,7 +93,7 @@ public abstract class LifecycleSuite extends StoreSuite {
   }
 
   @Test
-  void backgroundWorkThatMetNothingHasNothingToTell() {
+  void aHealthyStoreReportsNoBackgroundFault() {
     apply(KEY, value("v", 100, 1));
     store.purge();
     store.checkBackground();
@@ -107,30 +107,40 @@ public abstract class LifecycleSuite extends StoreSuite {
   }
 
   @Test
-  void aPurgeForgetsExactlyWhatMayBeForgotten() {
-    List<Long> moments =
-        List.of(0L, 99L, 100L, 3_600L, 3_699L, 3_700L, DAY - 1, DAY, DAY + 100, 40 * DAY);
+  void aPurgeFollowsTheRetentionRules() {
+    List<Long> elapsedTimes =
+        List.of(
+            0L,
+            99L,
+            100L,
+            3_600L,
+            3_699L,
+            3_700L,
+            DAY_SECONDS - 1,
+            DAY_SECONDS,
+            DAY_SECONDS + 100,
+            40 * DAY_SECONDS);
     List<StoredRecord> rows = new ArrayList<>(Arbitraries.conflicts());
-    rows.add(value("far", 30 * DAY + 120, 1));
-    rows.add(value("years", 4_000 * DAY, 1));
+    rows.add(value("far", 30 * DAY_SECONDS + 120, 1));
+    rows.add(value("years", 4_000 * DAY_SECONDS, 1));
     rows.add(value("future", 100, 120_000_000));
     rows.add(value("too much future", 100, 120_000_001));
-    for (long moment : moments) {
+    for (long elapsedSeconds : elapsedTimes) {
       clock.set(Arbitraries.NOW);
-      try (RecordStore fresh = open("after" + moment)) {
+      try (RecordStore fresh = open("after" + elapsedSeconds)) {
         for (int i = 0; i < rows.size(); i++) {
           StoredRecord row = rows.get(i);
           fresh.apply(List.of(new Merge(single("k" + i), row)));
           fresh.apply(List.of(new Merge(map("m").field(Bytes.utf8("f" + i)), row)));
         }
-        clock.set(Arbitraries.NOW + moment);
+        clock.set(Arbitraries.NOW + elapsedSeconds);
         fresh.purge();
         for (int i = 0; i < rows.size(); i++) {
-          Optional<StoredRecord> left =
-              FakeRecordStore.afterGc(rows.get(i), Arbitraries.NOW + moment);
-          String what = rows.get(i) + " after " + moment + " s";
-          assertEquals(left, fresh.read(single("k" + i)), what);
-          assertEquals(left, fresh.read(map("m").field(Bytes.utf8("f" + i))), what);
+          Optional<StoredRecord> expected =
+              FakeRecordStore.afterGc(rows.get(i), Arbitraries.NOW + elapsedSeconds);
+          String message = rows.get(i) + " after " + elapsedSeconds + " s";
+          assertEquals(expected, fresh.read(single("k" + i)), message);
+          assertEquals(expected, fresh.read(map("m").field(Bytes.utf8("f" + i))), message);
         }
       }
     }
@@ -163,14 +173,14 @@ public abstract class LifecycleSuite extends StoreSuite {
     long known;
     do {
       known = acknowledged.get();
-      assertNewer(known, store.read(KEY).orElseThrow().header());
-      assertNewer(known, store.readHeader(KEY).orElseThrow());
+      assertNotOlderThan(known, store.read(KEY).orElseThrow().header());
+      assertNotOlderThan(known, store.readHeader(KEY).orElseThrow());
     } while (known < last);
   }
 
-  private static void assertNewer(long acknowledged, RecordHeader seen) {
-    RecordHeader least = value("v" + acknowledged, 100, acknowledged).header();
-    assertTrue(seen.equals(least) || seen.version().isAfter(least.version()));
+  private static void assertNotOlderThan(long acknowledged, RecordHeader seen) {
+    RecordHeader oldestAllowed = value("v" + acknowledged, 100, acknowledged).header();
+    assertTrue(seen.equals(oldestAllowed) || seen.version().isAfter(oldestAllowed.version()));
   }
 
   @Test
@@ -183,7 +193,9 @@ public abstract class LifecycleSuite extends StoreSuite {
             .start(() -> {
               for (int i = 1; i <= writes; i++) {
                 apply(single("k" + i % 50), value("v" + i, 100, i));
-                apply(single("dead" + i % 50), value("v" + i, -2 * DAY, i - 2 * DAY * 1_000_000));
+                apply(
+                    single("dead" + i % 50),
+                    value("v" + i, -2 * DAY_SECONDS, i - 2 * DAY_SECONDS * 1_000_000));
               }
             });
     do {

@@ -66,7 +66,7 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
-  void smallAndLargeValuesOfOneMapComeWhole() {
+  void aScanReturnsSmallAndLargeValuesIntact() {
     List<SeenField> stored = new ArrayList<>();
     for (int size : new int[] {5_000, 1, 4_071, 4_072, 0, 100_000, 2}) {
       int number = stored.size();
@@ -80,7 +80,7 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
-  void everyPageBeginsBehindItsCursor() {
+  void everyPageStartsAfterItsCursor() {
     List<Bytes> ordered = fieldsInOrder();
     put(MAP, ordered);
     for (int i = 0; i < ordered.size(); i++) {
@@ -99,7 +99,7 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
-  void aVisitorThatHasEnoughSeesNoMore() {
+  void aVisitorCanStopTheScan() {
     put(MAP, fieldsInOrder());
     assertEquals(fieldsInOrder().subList(0, 3), names(MAP, Optional.empty(), 3));
   }
@@ -119,7 +119,7 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
-  void aWalkSeesTheStateItBeganWith() {
+  void aScanReadsASnapshot() {
     put(MAP, List.of(Bytes.utf8("a"), Bytes.utf8("c")));
     List<Bytes> seen = new ArrayList<>();
     store.visitMap(
@@ -137,7 +137,7 @@ public abstract class MapSuite extends StoreSuite {
   }
 
   @Test
-  void aWalkSeesEachBatchWholeOrNotAtAll() throws InterruptedException {
+  void aScanNeverSeesAPartialBatch() throws InterruptedException {
     int batches = 200;
     List<Bytes> names = fieldsInOrder();
     Thread writer =

@@ -54,36 +54,36 @@ public abstract class MergeSuite extends StoreSuite {
   }
 
   @Test
-  void everyPairOfWritesEndsEqualInBothOrders() {
+  void mergingTwoWritesIsCommutative() {
     int number = 0;
     for (StoredRecord first : conflicts()) {
       for (StoredRecord second : conflicts()) {
         Optional<StoredRecord> merged = Optional.of(ExpectedMerge.of(List.of(first, second)));
-        RecordKey apart = single("apart" + number);
-        RecordKey together = single("together" + number);
+        RecordKey inTwoBatches = single("apart" + number);
+        RecordKey inOneBatch = single("together" + number);
         MergeResult expected = merged.equals(Optional.of(first)) ? UNCHANGED : STORED;
-        apply(apart, first);
-        assertEquals(List.of(expected), apply(apart, second), first + " then " + second);
-        assertEquals(List.of(STORED, expected), apply(together, first, second));
-        assertEquals(merged, store.read(apart), first + " then " + second);
-        assertEquals(merged, store.read(together), first + " and " + second);
+        apply(inTwoBatches, first);
+        assertEquals(List.of(expected), apply(inTwoBatches, second), first + " then " + second);
+        assertEquals(List.of(STORED, expected), apply(inOneBatch, first, second));
+        assertEquals(merged, store.read(inTwoBatches), first + " then " + second);
+        assertEquals(merged, store.read(inOneBatch), first + " and " + second);
         number++;
       }
     }
   }
 
   @Test
-  void ofEqualVersionsTheGreaterPayloadStaysInEitherOrder() {
-    StoredRecord small = value("\u0001", 100, 1);
-    StoredRecord great =
+  void theGreaterPayloadBreaksAVersionTie() {
+    StoredRecord smaller = value("\u0001", 100, 1);
+    StoredRecord greater =
         StoredRecord.value(
-            Bytes.of((byte) 0xff), small.header().expiration(), small.header().version());
-    apply(single("up"), small);
-    apply(single("up"), great);
-    apply(single("down"), great);
-    assertEquals(List.of(UNCHANGED), apply(single("down"), small));
-    assertEquals(Optional.of(great), store.read(single("up")));
-    assertEquals(Optional.of(great), store.read(single("down")));
+            Bytes.of((byte) 0xff), smaller.header().expiration(), smaller.header().version());
+    apply(single("up"), smaller);
+    apply(single("up"), greater);
+    apply(single("down"), greater);
+    assertEquals(List.of(UNCHANGED), apply(single("down"), smaller));
+    assertEquals(Optional.of(greater), store.read(single("up")));
+    assertEquals(Optional.of(greater), store.read(single("down")));
   }
 
   @Test
@@ -97,7 +97,7 @@ public abstract class MergeSuite extends StoreSuite {
   }
 
   @Test
-  void aRecordAndAFieldOfOneKeyAreTwo() {
+  void aRecordAndAMapWithTheSameKeyAreIndependent() {
     apply(KEY, value("single", 100, 1));
     apply(FIELD, value("field", 100, 1));
     assertEquals(Bytes.utf8("single"), store.read(KEY).orElseThrow().payload());
@@ -106,19 +106,19 @@ public abstract class MergeSuite extends StoreSuite {
 
   @Tag("private-namespace")
   @Test
-  void namespacesAreApart() {
+  void namespacesAreIsolated() {
     Bytes key = Bytes.utf8("key");
     for (int index = 0; index < 3; index++) {
       apply(new RecordKey.Single(Arbitraries.namespace(index), key), value("v" + index, 100, 1));
     }
     for (int index = 0; index < 3; index++) {
-      RecordKey mine = new RecordKey.Single(Arbitraries.namespace(index), key);
-      assertEquals(Bytes.utf8("v" + index), store.read(mine).orElseThrow().payload());
+      RecordKey namespacedKey = new RecordKey.Single(Arbitraries.namespace(index), key);
+      assertEquals(Bytes.utf8("v" + index), store.read(namespacedKey).orElseThrow().payload());
     }
   }
 
   @Test
-  void anEmptyBatchIsAnsweredEmpty() {
+  void anEmptyBatchReturnsNoResults() {
     assertEquals(List.of(), store.apply(List.of()));
   }
 
@@ -134,7 +134,7 @@ public abstract class MergeSuite extends StoreSuite {
   }
 
   @Test
-  void theLongestKeyIsStoredAndALongerOneRefusedAlone() {
+  void anOversizedKeyIsRefusedWithoutFailingItsBatch() {
     int longest = store.longestKeyBytes();
     StoredRecord row = value("v", 100, 1);
     RecordKey fits = new RecordKey.Single(Arbitraries.namespace(0), Bytes.wrap(new byte[longest]));

@@ -51,15 +51,16 @@ public abstract class StoreEngineSuite {
     this.engine = engine;
   }
 
+  /** Returns a test write. Every third one is to a map field, and every seventh is a tombstone. */
   private static Merge merge(int number, String value) {
     RecordVersion version = new RecordVersion((NOW * 1_000_000) + number);
     Bytes key = Bytes.utf8("key" + number % 1000);
-    RecordKey place =
+    RecordKey recordKey =
         number % 3 == 0
             ? new RecordKey.Field(NAMESPACE, key, Bytes.utf8("field" + number))
             : new RecordKey.Single(NAMESPACE, key);
     return new Merge(
-        place,
+        recordKey,
         number % 7 == 0
             ? StoredRecord.tombstone(version)
             : StoredRecord.value(Bytes.utf8(value), LATER, version));
@@ -117,20 +118,22 @@ public abstract class StoreEngineSuite {
   }
 
   @Test
-  void aCopySeesBatchesWhole() throws InterruptedException {
-    AtomicBoolean isOver = new AtomicBoolean();
+  void aCopyNeverHoldsAPartialBatch() throws InterruptedException {
+    AtomicBoolean shouldStop = new AtomicBoolean();
     try (CopyableStore store = engine.open(directory.resolve("store"))) {
       Thread writer =
           Thread.ofPlatform()
               .start(() -> {
-                for (int round = 0; !isOver.get(); round++) {
-                  store.apply(List.of(pair(0, round), pair(1, round), pair(2, round)));
+                for (int round = 0; !shouldStop.get(); round++) {
+                  store.apply(
+                      List.of(
+                          writeOfRound(0, round), writeOfRound(1, round), writeOfRound(2, round)));
                 }
               });
       for (int number = 0; number < 5; number++) {
         store.copyTo(directory.resolve("copy" + number));
       }
-      isOver.set(true);
+      shouldStop.set(true);
       writer.join();
     }
     for (int number = 0; number < 5; number++) {
@@ -143,7 +146,7 @@ public abstract class StoreEngineSuite {
     }
   }
 
-  private static Merge pair(int number, int round) {
+  private static Merge writeOfRound(int number, int round) {
     return new Merge(
         new RecordKey.Single(NAMESPACE, Bytes.utf8("key" + number)),
         StoredRecord.value(
@@ -177,28 +180,28 @@ public abstract class StoreEngineSuite {
 
   @Test
   void aNewerFormatAndThatOfAnotherEngineAreRefused() throws IOException {
-    Path place = directory.resolve("store");
-    engine.open(place).close();
-    Path format = place.resolve("FORMAT");
-    String own = Files.readString(format);
-    String newer = own.replaceAll("[0-9]+(?=\\s*$)", "" + (engine.formatVersion() + 1));
+    Path storePath = directory.resolve("store");
+    engine.open(storePath).close();
+    Path format = storePath.resolve("FORMAT");
+    String originalFormat = Files.readString(format);
+    String newer = originalFormat.replaceAll("[0-9]+(?=\\s*$)", "" + (engine.formatVersion() + 1));
     for (String other : List.of(newer, "another 1\n", "")) {
       Files.writeString(format, other);
-      assertFault(StoreException.Kind.FOREIGN, () -> engine.open(place));
+      assertFault(StoreException.Kind.FOREIGN, () -> engine.open(storePath));
     }
-    Files.writeString(format, own);
-    engine.open(place).close();
+    Files.writeString(format, originalFormat);
+    engine.open(storePath).close();
   }
 
   @Test
   void aSecondProcessIsRefused() throws IOException, InterruptedException {
-    Path place = directory.resolve("store");
-    try (CopyableStore store = engine.open(place)) {
+    Path storePath = directory.resolve("store");
+    try (CopyableStore store = engine.open(storePath)) {
       fill(store, 0, 10);
-      assertEquals("LOCKED", OpenInOtherProcess.run(classForChild(), place));
+      assertEquals("LOCKED", OpenInOtherProcess.run(classForChild(), storePath));
       assertEquals(10, recordsOf(store).size());
     }
-    assertEquals("OPENED", OpenInOtherProcess.run(classForChild(), place));
+    assertEquals("OPENED", OpenInOtherProcess.run(classForChild(), storePath));
   }
 
   /** Returns the suite or provider from which another process gets the engine. */
@@ -212,23 +215,23 @@ public abstract class StoreEngineSuite {
 
   @Test
   void anExaminationChangesNothing() throws IOException {
-    Path place = directory.resolve("store");
+    Path storePath = directory.resolve("store");
     List<ExportedRecord> before;
-    try (CopyableStore store = engine.open(place)) {
+    try (CopyableStore store = engine.open(storePath)) {
       fill(store, 0, 100);
       before = recordsOf(store);
-      assertEquals(before, recordsOf(engine.examine(place)));
+      assertEquals(before, recordsOf(engine.examine(storePath)));
     }
-    List<String> files = files(place);
-    assertEquals(before, recordsOf(engine.examine(place)));
-    assertEquals(files, files(place));
+    List<String> files = files(storePath);
+    assertEquals(before, recordsOf(engine.examine(storePath)));
+    assertEquals(files, files(storePath));
   }
 
-  private static List<String> files(Path place) throws IOException {
-    try (var files = Files.walk(place)) {
+  private static List<String> files(Path storePath) throws IOException {
+    try (var files = Files.walk(storePath)) {
       return files
           .filter(Files::isRegularFile)
-          .map(file -> place.relativize(file) + " " + file.toFile().length())
+          .map(file -> storePath.relativize(file) + " " + file.toFile().length())
           .sorted()
           .toList();
     }
