@@ -59,7 +59,7 @@ public final class ChainReader {
   /** Returns the view, even if the chain has stalled, so that a node can still start. */
   ContractView view() {
     ContractView view =
-        newest(ContractAbi.getView(), ContractAbi::decodeView, ContractView::version);
+        readNewest(ContractAbi.getView(), ContractAbi::decodeView, ContractView::version);
     stallReason().ifPresent(reason -> log.warn("The view may be out of date: {}", reason));
     return view;
   }
@@ -80,7 +80,7 @@ public final class ChainReader {
 
   /** Returns the version even if the chain has stalled. */
   BigInteger lastKnownVersion() {
-    return newest(ContractAbi.version(), ContractAbi::decodeVersion, Function.identity());
+    return readNewest(ContractAbi.version(), ContractAbi::decodeVersion, Function.identity());
   }
 
   private Optional<String> stallReason() {
@@ -109,7 +109,7 @@ public final class ChainReader {
     newest.set(NewestVersion.NONE);
   }
 
-  private <T> T newest(
+  private <T> T readNewest(
       Bytes calldata, Function<Bytes, T> decode, Function<T, BigInteger> versionOf) {
     Query<T> query =
         Queries.call(Queries.Call.of(contract, calldata), OptionalLong.empty())
@@ -166,8 +166,9 @@ public final class ChainReader {
   }
 
   /**
-   * Returns the contract's events after version {@code knownVersion}, by version. It searches from
-   * block {@code to} back to block {@code from} at most, so the oldest events may be missing.
+   * Returns the contract's events after version {@code knownVersion}, by version. The search goes
+   * backwards from block {@code to}, and stops at block {@code from} or after {@link
+   * #MAX_LOG_PAGES} requests, so the oldest events may be missing.
    *
    * @param providerOffset see {@link Providers#askFrom}
    */
@@ -184,7 +185,7 @@ public final class ChainReader {
       }
       end = page.from() - 1;
     }
-    return events.tailMap(knownVersion, false);
+    return events.tailMap(knownVersion, /* inclusive= */ false);
   }
 
   private long timeOf(EventLog eventLog) {

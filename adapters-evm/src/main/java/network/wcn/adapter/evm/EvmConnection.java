@@ -36,7 +36,7 @@ public final class EvmConnection implements AutoCloseable {
   private final Optional<TransactionSender> sender;
 
   /**
-   * Makes a connection; nothing is sent yet.
+   * Creates the client without sending any request.
    *
    * @param signer signs transactions; without it the connection only reads
    */
@@ -136,7 +136,7 @@ public final class EvmConnection implements AutoCloseable {
   /**
    * Returns the gas that a transaction of {@link #account()} would take; nothing is sent.
    *
-   * @param to empty creates a contract
+   * @param to the recipient, or empty to create a contract
    * @throws RevertException if the contract reverts
    * @throws IllegalStateException if there is no signer
    */
@@ -158,7 +158,8 @@ public final class EvmConnection implements AutoCloseable {
    *
    * @throws RevertException if the contract reverts
    * @throws CallNotSentException if the chain or the signer failed before anything was sent
-   * @throws ChainException if the chain does not answer: the call may have been made or not
+   * @throws ChainException if the chain does not answer: the transaction may or may not have been
+   *     mined
    * @throws IllegalStateException if there is no signer
    */
   public Receipt send(OperatorId contract, Bytes data) {

@@ -31,9 +31,9 @@ import network.wcn.port.cluster.DeploymentCost;
 import network.wcn.port.metrics.Metrics;
 
 /**
- * Deploys the cluster's smart contract on an EVM blockchain. One transaction creates the code. A
- * second one creates a proxy in front of it, whose constructor writes settings and operators. The
- * proxy's address is the one to use.
+ * Deploys the cluster's smart contract on an EVM blockchain. One transaction deploys the
+ * implementation contract (the "code"). A second one creates a proxy in front of it, whose
+ * constructor writes settings and operators. The proxy's address is the one to use.
  *
  * <p>If the operators need more gas than one transaction may have, the proxy first points to a
  * loader ({@code ClusterLoader.sol}), gets the operators in batches, and is then pointed to the
@@ -55,9 +55,9 @@ public final class EvmContractDeployment implements ContractDeployment {
   }
 
   /**
-   * Makes a connection; nothing is sent yet.
+   * Prepares a deployment without sending anything.
    *
-   * @param signer pays, and owns what is deployed
+   * @param signer the account that pays for the deployment and owns the contract
    */
   public EvmContractDeployment(EvmSettings settings, ChainSigner signer) {
     this.providers = new Providers(settings, Metrics.none());
@@ -71,7 +71,10 @@ public final class EvmContractDeployment implements ContractDeployment {
     }
   }
 
-  /** Returns the address of a new account's first network, if that fits in one transaction. */
+  /**
+   * Predicts the proxy's address for an owner that has never sent a transaction. The prediction
+   * holds only if the deployment needs no loader.
+   */
   public static OperatorId firstContract(OperatorId owner) {
     // The code takes the account's first nonce, 0, and the proxy the second.
     return DeploymentState.contractOf(owner, 1);

@@ -48,18 +48,18 @@ final class EvmSubscription implements Subscription {
   private final Metrics.Counter gaps;
   private final Metrics.Counter reorganisations;
   private final Metrics.Counter silentSubscriptions;
-  private final Semaphore hints = new Semaphore(0);
+  private final Semaphore notifications = new Semaphore(0);
   private final Thread thread;
 
   /** The events up to this block and version were reported. */
-  private Block searchedTo;
+  private Block lastSearchedBlock;
 
   private BigInteger knownVersion;
-  private long verifiedNanos = System.nanoTime();
-  private int attempts;
+  private long blockVerifiedNanos = System.nanoTime();
+  private int searchAttempts;
   private int catchUpPolls;
   private boolean isOutage;
-  private volatile boolean isTrusted;
+  private volatile boolean isSubscriptionTrusted;
   private volatile boolean isClosed;
 
   /** Prepares to report the changes that follow the current version. */
@@ -78,10 +78,10 @@ final class EvmSubscription implements Subscription {
     this.reorganisations = metrics.counter("wcn_chain_reorganisations");
     this.silentSubscriptions = metrics.counter("wcn_chain_silent_subscriptions");
     // Read the block first, so a change between the two calls is found in a later block.
-    this.searchedTo = chain.head();
+    this.lastSearchedBlock = chain.head();
     this.knownVersion = chain.lastKnownVersion();
     this.thread = Thread.ofVirtual().name("chain-events").unstarted(this::run);
-    metrics.gauge("wcn_chain_subscribed", () -> isTrusted ? 1 : 0);
+    metrics.gauge("wcn_chain_subscribed", () -> isSubscriptionTrusted ? 1 : 0);
   }
 
   void start() {
@@ -90,37 +90,37 @@ final class EvmSubscription implements Subscription {
 
   /** Wakes the thread, so that it checks for changes at once. */
   void hint() {
-    hints.release();
+    notifications.release();
   }
 
   private void run() {
-    boolean isHinted = false;
+    boolean wasNotified = false;
     while (!isClosed) {
       long now = System.nanoTime();
-      if (isHinted) {
+      if (wasNotified) {
         schedule.onNotification(now);
         catchUpPolls = MAX_CATCH_UP_POLLS;
       }
       OptionalLong subscription = chain.checkSubscription();
-      isTrusted = schedule.trusts(subscription, now);
+      isSubscriptionTrusted = schedule.trusts(subscription, now);
       if (schedule.isDue(subscription, chain.confirmedNanos(), now)
           || chain.newestSeen().isAheadOf(knownVersion)) {
-        tryPoll(subscription, isHinted);
+        tryPoll(subscription, wasNotified);
       }
-      isHinted = awaitHint();
+      wasNotified = awaitNotification();
     }
   }
 
-  /** Waits for one tick; returns whether a hint ended the wait. */
-  private boolean awaitHint() {
+  /** Waits for one poll interval, and returns whether {@link #hint} ended the wait early. */
+  private boolean awaitNotification() {
     long tickNanos = settings.pollInterval().toNanos();
-    if (catchUpPolls > 0 || attempts > 0) {
+    if (catchUpPolls > 0 || searchAttempts > 0) {
       catchUpPolls = Math.max(0, catchUpPolls - 1);
       tickNanos = Math.min(tickNanos, CATCH_UP_NANOS);
     }
     try {
-      boolean isHinted = !isClosed && hints.tryAcquire(tickNanos, TimeUnit.NANOSECONDS);
-      return hints.drainPermits() > 0 || isHinted;
+      boolean wasNotified = !isClosed && notifications.tryAcquire(tickNanos, TimeUnit.NANOSECONDS);
+      return notifications.drainPermits() > 0 || wasNotified;
     } catch (InterruptedException _) {
       // Only close() interrupts this thread, and its flag ends the loop.
       Thread.currentThread().interrupt();
@@ -128,11 +128,11 @@ final class EvmSubscription implements Subscription {
     }
   }
 
-  private void tryPoll(OptionalLong subscription, boolean isHinted) {
+  private void tryPoll(OptionalLong subscription, boolean wasNotified) {
     schedule.onIncompleteRead();
     try {
-      poll(isHinted);
-      if (attempts == 0) {
+      poll(wasNotified);
+      if (searchAttempts == 0) {
         schedule.onRead(subscription);
       }
       if (isOutage) {
@@ -148,14 +148,14 @@ final class EvmSubscription implements Subscription {
     }
   }
 
-  private void poll(boolean isHinted) {
+  private void poll(boolean wasNotified) {
     BigInteger version = chain.version();
-    if (isReorganised(version, isHinted)) {
+    if (isReorganised(version, wasNotified)) {
       restartAfterReorganisation();
     } else if (version.compareTo(knownVersion) > 0) {
-      boolean wasSilent = isTrusted && hints.availablePermits() == 0;
+      boolean wasUnannounced = isSubscriptionTrusted && notifications.availablePermits() == 0;
       catchUp(version);
-      if (wasSilent) {
+      if (wasUnannounced) {
         replaceSilentSubscription();
       }
     }
@@ -165,14 +165,16 @@ final class EvmSubscription implements Subscription {
    * Detects a reorganisation. A trusted subscription announces removed logs; without one, the last
    * searched block is verified regularly.
    */
-  private boolean isReorganised(BigInteger version, boolean isHinted) {
+  private boolean isReorganised(BigInteger version, boolean wasNotified) {
     long now = System.nanoTime();
-    boolean isDue = !isTrusted && now - verifiedNanos >= settings.headCheckInterval().toNanos();
-    if (isDue || isHinted || isOutage || !version.equals(knownVersion)) {
-      if (!chain.hasBlock(searchedTo)) {
+    boolean isDue =
+        !isSubscriptionTrusted
+            && now - blockVerifiedNanos >= settings.headCheckInterval().toNanos();
+    if (isDue || wasNotified || isOutage || !version.equals(knownVersion)) {
+      if (!chain.hasBlock(lastSearchedBlock)) {
         return true;
       }
-      verifiedNanos = now;
+      blockVerifiedNanos = now;
     }
     return chain.showsReorganisation(version);
   }
@@ -183,9 +185,9 @@ final class EvmSubscription implements Subscription {
     knownVersion = chain.version();
     // Update the rest only after the reads, so that a failed read repeats the restart.
     reorganisations.increment();
-    log.atWarn().addKeyValue("block", searchedTo.number()).log("The chain was reorganised");
-    searchedTo = head;
-    attempts = 0;
+    log.atWarn().addKeyValue("block", lastSearchedBlock.number()).log("The chain was reorganised");
+    lastSearchedBlock = head;
+    searchAttempts = 0;
     notifyListener(listener::onReorganisation);
   }
 
@@ -200,23 +202,24 @@ final class EvmSubscription implements Subscription {
     catchUpPolls = 0;
     Block head = chain.head();
     long oldest = Math.max(0, head.number() + 1 - LogSearch.MAX_BLOCKS);
-    long from = Math.max(oldest, searchedTo.number() - OVERLAP_BLOCKS);
+    long from = Math.max(oldest, lastSearchedBlock.number() - OVERLAP_BLOCKS);
     NavigableMap<BigInteger, ContractEvent> events = new TreeMap<>();
     try {
-      events = chain.events(attempts, knownVersion, from, head.number());
+      events = chain.events(searchAttempts, knownVersion, from, head.number());
     } catch (ChainException refused) {
       log.warn("No provider could search the event logs: {}", refused.toString());
-      attempts = MAX_ATTEMPTS;
+      searchAttempts = MAX_ATTEMPTS;
     }
+    // Each event raises the version by one, so counting the events reveals any gap.
     boolean isComplete =
         !events.isEmpty()
             && events.lastKey().compareTo(version) >= 0
             && BigInteger.valueOf(events.size()).equals(events.lastKey().subtract(knownVersion));
-    attempts++;
-    if (!isComplete && attempts < MAX_ATTEMPTS) {
+    searchAttempts++;
+    if (!isComplete && searchAttempts < MAX_ATTEMPTS) {
       return;
     }
-    attempts = 0;
+    searchAttempts = 0;
     events.values().forEach(event -> notifyListener(() -> listener.onEvent(event)));
     if (!isComplete) {
       gaps.increment();
@@ -228,7 +231,7 @@ final class EvmSubscription implements Subscription {
       notifyListener(listener::onMissedEvents);
     }
     knownVersion = events.isEmpty() ? version : events.lastKey().max(version);
-    searchedTo = head;
+    lastSearchedBlock = head;
   }
 
   private void notifyListener(Runnable call) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("NullAway.Init") // begin() sets the stream before first use.
 final class BlockingFrames implements FrameStream, QuicStream.Listener {
-  private static final int MAX_WAITING_BYTES = 256 * 1024;
+  private static final int MAX_BUFFERED_BYTES = 256 * 1024;
 
   /**
    * Limits the number of buffered frames to the byte limit divided by this size, because a tiny
@@ -33,12 +33,12 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
 
   private final QuicStack stack;
   private final @Nullable PeerUsage usage;
-  private final int maxWaitingBytes;
+  private final int maxBufferedBytes;
   private final FrameAssembler assembler;
   private QuicStream stream;
 
   /** Runs once, when the stream is closed or aborted. */
-  private @Nullable Runnable whenOver;
+  private @Nullable Runnable closeCallback;
 
   @GuardedBy("this")
   private final Queue<Bytes> received = new ArrayDeque<>();
@@ -47,7 +47,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
   private int receivedBytes;
 
   @GuardedBy("this")
-  private boolean isPaused;
+  private boolean isReadingPaused;
 
   @GuardedBy("this")
   private boolean isInputFinished;
@@ -75,13 +75,13 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
    *
    * @param usage the resource usage of the peer that opened the stream, or null if we opened it
    */
-  BlockingFrames(QuicStack stack, @Nullable PeerUsage usage, Runnable whenOver) {
+  BlockingFrames(QuicStack stack, @Nullable PeerUsage usage, Runnable closeCallback) {
     this.stack = stack;
     this.usage = usage;
-    this.whenOver = whenOver;
+    this.closeCallback = closeCallback;
     int maxFrameBytes =
         usage == null ? FrameHeader.MAX_PAYLOAD_BYTES : usage.budget().maxStreamFrameBytes();
-    this.maxWaitingBytes = Math.min(maxFrameBytes, MAX_WAITING_BYTES);
+    this.maxBufferedBytes = Math.min(maxFrameBytes, MAX_BUFFERED_BYTES);
     this.assembler = new FrameAssembler(maxFrameBytes);
   }
 
@@ -98,7 +98,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
           "a frame can have at most %d bytes, got %d"
               .formatted(FrameHeader.MAX_PAYLOAD_BYTES, frame.size()));
     }
-    while (outputFault == null && unsentBytes >= maxWaitingBytes) {
+    while (outputFault == null && unsentBytes >= maxBufferedBytes) {
       await();
     }
     if (outputFault != null) {
@@ -120,8 +120,8 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
     Bytes frame = received.poll();
     if (frame != null) {
       receivedBytes -= PeerUsage.chargedBytes(frame.size());
-      if (isPaused && receivedBytes <= maxWaitingBytes / 2) {
-        isPaused = false;
+      if (isReadingPaused && receivedBytes <= maxBufferedBytes / 2) {
+        isReadingPaused = false;
         stack.execute(() -> stream.setReading(true));
       }
       return Optional.of(frame);
@@ -269,12 +269,12 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
       for (Bytes frame = assembler.next(in); frame != null; frame = assembler.next(in)) {
         received.add(frame);
         receivedBytes += PeerUsage.chargedBytes(frame.size());
-        if (received.size() > maxWaitingBytes / MIN_FRAME_BYTES) {
+        if (received.size() > maxBufferedBytes / MIN_FRAME_BYTES) {
           throw new MalformedMessageException("thousands of tiny frames at once");
         }
       }
-      if (receivedBytes >= maxWaitingBytes && !isPaused) {
-        isPaused = true;
+      if (receivedBytes >= maxBufferedBytes && !isReadingPaused) {
+        isReadingPaused = true;
         stream.setReading(false);
       }
     } catch (MalformedMessageException e) {
@@ -330,8 +330,8 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
   }
 
   private void runCloseCallback() {
-    Runnable action = whenOver;
-    whenOver = null;
+    Runnable action = closeCallback;
+    closeCallback = null;
     if (action != null) {
       action.run();
     }

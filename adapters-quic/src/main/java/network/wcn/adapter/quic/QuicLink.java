@@ -47,9 +47,9 @@ final class QuicLink implements RpcLink {
   final EventLoop loop;
   private final LinkTarget target;
   final LinkSettings settings;
-  private final CallMetrics[] series;
+  private final CallMetrics[] metricsByMethod;
   private final LongAdder linkCount;
-  private final SharedLimit calls;
+  private final SharedLimit callLimit;
 
   /** Not a monitor, because waiting on one pins a virtual thread on Java 21. */
   private final Lock stateLock = new ReentrantLock();
@@ -57,7 +57,7 @@ final class QuicLink implements RpcLink {
   private final Condition stateChanged = stateLock.newCondition();
 
   /** The connection that calls may use now. */
-  private volatile @Nullable ClientConnection open;
+  private volatile @Nullable ClientConnection usableConnection;
 
   private volatile @Nullable LinkException lastFailure;
   private volatile long roundTripNanos;
@@ -74,14 +74,14 @@ final class QuicLink implements RpcLink {
       EventLoop loop,
       LinkTarget target,
       LinkSettings settings,
-      SharedLimit calls) {
+      SharedLimit callLimit) {
     this.transport = transport;
     this.loop = loop;
-    this.calls = calls;
+    this.callLimit = callLimit;
     this.target = target;
     this.settings = settings;
     this.reconnects = new ReconnectSchedule(settings.reconnectInterval(), new SplittableRandom());
-    this.series = transport.metrics.outboundCalls(target);
+    this.metricsByMethod = transport.metrics.outboundCalls(target);
     this.linkCount = transport.metrics.links(target);
   }
 
@@ -118,7 +118,7 @@ final class QuicLink implements RpcLink {
   }
 
   CallMetrics series(RpcMethod method) {
-    return series[method.id()];
+    return metricsByMethod[method.id()];
   }
 
   void countIfError(RpcMethod method, Bytes response) {
@@ -138,7 +138,7 @@ final class QuicLink implements RpcLink {
 
   void onCallEnded() {
     callsInFlight--;
-    calls.release(1);
+    callLimit.release(1);
   }
 
   /** Allows calls on {@code connection}, which was accepted or has recovered. */
@@ -146,14 +146,14 @@ final class QuicLink implements RpcLink {
     if (connection == currentConnection && !isClosed) {
       lastFailure = null;
       reconnects.reset();
-      setOpen(connection);
+      setUsableConnection(connection);
     }
   }
 
   /** Keeps new calls off {@code connection} while its peer is silent. */
   void onConnectionSuspected(ClientConnection connection) {
     if (connection == currentConnection) {
-      setOpen(null);
+      setUsableConnection(null);
     }
   }
 
@@ -162,10 +162,11 @@ final class QuicLink implements RpcLink {
     if (connection != currentConnection) {
       return;
     }
-    setOpen(null);
+    setUsableConnection(null);
     currentConnection = null;
     if (!isClosed) {
       LinkException earlier = lastFailure;
+      // Keep a refusal, which explains more than a later network error does.
       if (earlier == null || fault.kind().isRefusal() || !earlier.kind().isRefusal()) {
         lastFailure = fault;
       }
@@ -192,10 +193,10 @@ final class QuicLink implements RpcLink {
     return Duration.ofNanos(roundTripNanos);
   }
 
-  private void setOpen(@Nullable ClientConnection connection) {
+  private void setUsableConnection(@Nullable ClientConnection connection) {
     stateLock.lock();
     try {
-      open = connection;
+      usableConnection = connection;
       stateChanged.signalAll();
     } finally {
       stateLock.unlock();
@@ -204,7 +205,7 @@ final class QuicLink implements RpcLink {
 
   @Override
   public boolean isOpen() {
-    return open != null && !isClosed;
+    return usableConnection != null && !isClosed;
   }
 
   @Override
@@ -230,7 +231,7 @@ final class QuicLink implements RpcLink {
 
   /** Sends a call, or fails it if there is no connection or a limit is reached. */
   void begin(ClientCall call) {
-    ClientConnection connection = open;
+    ClientConnection connection = usableConnection;
     if (connection == null) {
       call.reportFailure(notOpen());
     } else if (!connection.hasRoomFor(call.request.size())) {
@@ -238,11 +239,11 @@ final class QuicLink implements RpcLink {
           new LinkException(
               LinkException.Kind.TOO_MANY_CALLS,
               "too many bytes are queued for %s, which reads slowly".formatted(target.address())));
-    } else if (!calls.tryTake(callsInFlight, 1)) {
+    } else if (!callLimit.tryTake(callsInFlight, 1)) {
       call.reportFailure(
           new LinkException(
               LinkException.Kind.TOO_MANY_CALLS,
-              "%d calls to %s are in flight".formatted(calls.limit(), target.address())));
+              "%d calls to %s are in flight".formatted(callLimit.limit(), target.address())));
     } else {
       callsInFlight++;
       call.begin();
@@ -263,7 +264,7 @@ final class QuicLink implements RpcLink {
     CompletableFuture<FrameStream> opened = new CompletableFuture<>();
     loop.stack()
         .execute(() -> {
-          ClientConnection connection = open;
+          ClientConnection connection = usableConnection;
           try {
             if (connection == null) {
               throw notOpen();
@@ -298,10 +299,10 @@ final class QuicLink implements RpcLink {
     Ticker ticker = transport.settings.ticker();
     stateLock.lock();
     try {
-      while (open == null && !isClosed && !deadline.hasPassed(ticker)) {
+      while (usableConnection == null && !isClosed && !deadline.hasPassed(ticker)) {
         long unused = stateChanged.awaitNanos(deadline.remainingNanos(ticker));
       }
-      return open != null;
+      return usableConnection != null;
     } catch (InterruptedException unused) {
       Thread.currentThread().interrupt();
       return false;

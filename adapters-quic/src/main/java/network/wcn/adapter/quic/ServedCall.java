@@ -54,13 +54,13 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
   private RpcMethod method;
   private Deadline deadline;
   private long startNanos;
-  private long budgetNanos;
-  private boolean isUpload;
+  private long callerTimeoutNanos;
+  private boolean isTimeoutExtended;
   private Bytes request = Bytes.empty();
   private @Nullable Bytes answer;
   private Runnable whenSent = () -> {};
   private int receivedBytes;
-  private volatile boolean hasCallerLeft;
+  private volatile boolean hasCallerCancelled;
 
   ServedCall(ServerConnection connection) {
     this.connection = connection;
@@ -69,23 +69,27 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
   /**
    * Starts the call's timeout and metrics. The call must already have been admitted.
    *
-   * @param budgetNanos the caller's timeout, or {@code Long.MAX_VALUE} if it sent none
+   * @param callerTimeoutNanos the caller's timeout, or {@code Long.MAX_VALUE} if it sent none
    */
-  final void begin(RpcMethod called, long budgetNanos) {
+  final void begin(RpcMethod called, long callerTimeoutNanos) {
     method = called;
     startNanos = connection.deadlines().nanos();
-    this.budgetNanos = budgetNanos;
+    this.callerTimeoutNanos = callerTimeoutNanos;
     scheduleTimeout(0);
     connection.series(called).begun();
   }
 
   private void scheduleTimeout(long extraNanos) {
-    long limit = connection.handler.timeLimit(method).toNanos() + extraNanos;
-    deadline = new Deadline(startNanos + Math.min(limit, budgetNanos));
-    boolean endsByLimit = limit - GRACE_NANOS <= budgetNanos;
+    long serverLimitNanos = connection.handler.timeLimit(method).toNanos() + extraNanos;
+    deadline = new Deadline(startNanos + Math.min(serverLimitNanos, callerTimeoutNanos));
+    boolean serverLimitComesFirst = serverLimitNanos - GRACE_NANOS <= callerTimeoutNanos;
     connection
         .deadlines()
-        .add(this, endsByLimit ? startNanos + limit : deadline.tickNanos() + GRACE_NANOS);
+        .add(
+            this,
+            serverLimitComesFirst
+                ? startNanos + serverLimitNanos
+                : deadline.tickNanos() + GRACE_NANOS);
   }
 
   /** Sends the response, and then calls {@link PeerUsage#releaseAnswer} and {@code whenSent}. */
@@ -98,8 +102,8 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
   final void reserveRequestBytes(int bytes) {
     if (connection.breaker().admits((long) receivedBytes + bytes)
         && connection.usage.requestBytes().tryTake(bytes)) {
-      if (receivedBytes > 0 && !isUpload && !isEnding.get()) {
-        isUpload = true;
+      if (receivedBytes > 0 && !isTimeoutExtended && !isEnding.get()) {
+        isTimeoutExtended = true;
         scheduleTimeout(UPLOAD_ROUND_TRIPS * connection.roundTripNanos());
       }
       receivedBytes += bytes;
@@ -115,13 +119,13 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
    * refusableMethods}. Other callers get no response, which makes them try another node of the same
    * operator.
    */
-  private void refuseForMemory(List<RpcMethod> refusableMethods, Runnable then) {
+  private void refuseForMemory(List<RpcMethod> refusableMethods, Runnable onDone) {
     if (connection.service.api() == Api.COORDINATOR && refusableMethods.contains(method)) {
       connection.usage.forceReserveAnswer(LOW_MEMORY.size());
-      writeAnswer(LOW_MEMORY, then);
+      writeAnswer(LOW_MEMORY, onDone);
     } else {
       writeFailure();
-      then.run();
+      onDone.run();
     }
   }
 
@@ -154,12 +158,12 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
    * Records that the caller no longer waits for a response. The handler must still end the call.
    */
   final void markCallerLeft() {
-    hasCallerLeft = true;
+    hasCallerCancelled = true;
   }
 
   @Override
   public final boolean isAbandoned() {
-    return hasCallerLeft || isEnding.get();
+    return hasCallerCancelled || isEnding.get();
   }
 
   /** Ends the call because its connection is gone. */
@@ -185,13 +189,13 @@ abstract class ServedCall extends Deadlines.Entry implements InboundCall, Runnab
     finish(null, () -> {});
   }
 
-  private void finish(@Nullable Bytes response, Runnable then) {
+  private void finish(@Nullable Bytes response, Runnable onDone) {
     if (isEnding.compareAndSet(false, true)) {
       answer = response;
-      whenSent = then;
+      whenSent = onDone;
       connection.run(this);
     } else {
-      then.run();
+      onDone.run();
     }
   }
 

@@ -43,7 +43,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   /**
    * How long a refused peer has to read its status and disconnect, in addition to two round trips.
    */
-  private static final long REFUSAL_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+  private static final long REFUSAL_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
   /** How many streams a client may open for calls before it is accepted. */
   private static final int MAX_EARLY_STREAMS = 32;
@@ -68,7 +68,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   RpcService service;
   CallHandler handler;
   PeerId peer;
-  private CallMetrics[] series;
+  private CallMetrics[] metricsByMethod;
   PeerUsage usage;
   boolean sharesStreams;
   private int openStreams;
@@ -102,7 +102,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   CallMetrics series(RpcMethod method) {
-    return series[method.id()];
+    return metricsByMethod[method.id()];
   }
 
   long roundTripNanos() {
@@ -208,7 +208,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   /** Handles the client's complete preamble: finds the API, and accepts or refuses the client. */
-  private void onPreamble(QuicStream preamble, byte[] bytes, Bytes offer) {
+  private void onPreamble(QuicStream preamble, byte[] bytes, Bytes sharedStreamOffer) {
     if (state != State.PREAMBLE) {
       return;
     }
@@ -224,7 +224,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       case Admission.Accepted accepted -> {
         if (server.admitIdentified(address, accepted.peerClass())) {
           handler = accepted.handler().orElse(requestedService);
-          accept(preamble, accepted.peerClass(), offer);
+          accept(preamble, accepted.peerClass(), sharedStreamOffer);
         } else {
           state = State.REFUSED;
           close();
@@ -235,19 +235,19 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     }
   }
 
-  private void accept(QuicStream preamble, PeerClass acceptedClass, Bytes offer) {
+  private void accept(QuicStream preamble, PeerClass acceptedClass, Bytes sharedStreamOffer) {
     state = State.ACCEPTED;
     peerClass = Optional.of(acceptedClass);
     deadlines().remove(this);
     sharesStreams =
-        offer.equals(Preamble.offerFor(service.api()))
+        sharedStreamOffer.equals(Preamble.offerFor(service.api()))
             && mayShareStream(acceptedClass)
             && server.transport.settings.sharedStreams();
-    series =
+    metricsByMethod =
         server.transport.metrics.inboundCalls(
             server.settings.name(), addressLabel(), service.api());
     usage = server.newUsage(acceptedClass, deadlines(), this::onPeerNotReading);
-    Bytes answer = sharesStreams ? offer : Bytes.empty();
+    Bytes answer = sharesStreams ? sharedStreamOffer : Bytes.empty();
     send(preamble, new ConnectionStatus.Accepted(), answer);
     earlyStreams.forEach(this::begin);
     earlyStreams.clear();
@@ -277,7 +277,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     preamble.setReading(false);
     send(preamble, status, Bytes.empty());
     // Closing now could drop the status, so let the client close first.
-    closeAfter(REFUSAL_NANOS + 2 * roundTripNanos());
+    closeAfter(REFUSAL_GRACE_NANOS + 2 * roundTripNanos());
   }
 
   private static void send(QuicStream preamble, ConnectionStatus status, Bytes suffix) {

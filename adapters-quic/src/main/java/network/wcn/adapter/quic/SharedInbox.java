@@ -13,7 +13,8 @@ import network.wcn.wire.handshake.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses and reassembles the messages that arrive on a shared stream.
+ * Parses and reassembles the messages that arrive on a shared stream (one QUIC stream that
+ * multiplexes many calls).
  *
  * <p>The parts of unfinished messages count against a memory limit. A message that exceeds the
  * limit is dropped, without affecting the others. One partly received part is buffered in addition
@@ -26,32 +27,34 @@ final class SharedInbox {
      * Receives a request. {@code budgetMicros} is the caller's timeout: unsigned, with the largest
      * value for no limit.
      */
-    default void request(int call, int method, int budgetMicros, Bytes payload) {
-      throw new MalformedMessageException("a server makes no calls, got request " + call);
+    default void request(int callId, int method, int budgetMicros, Bytes payload) {
+      throw new MalformedMessageException("a server makes no calls, got request " + callId);
     }
 
-    default void response(int call, Bytes payload) {
-      throw new MalformedMessageException("a client answers no calls, got response " + call);
+    default void response(int callId, Bytes payload) {
+      throw new MalformedMessageException("a client answers no calls, got response " + callId);
     }
 
-    default void failure(int call) {
-      throw new MalformedMessageException("a client fails no calls, got failure " + call);
+    default void failure(int callId) {
+      throw new MalformedMessageException("a client fails no calls, got failure " + callId);
     }
 
     /** Called at the end of a message that was dropped for lack of memory. */
-    void dropped(int call);
+    void dropped(int callId);
   }
 
   private static final int MAX_UNFINISHED_MESSAGES = 10_000;
-  private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+  private static final ByteBuffer EMPTY_BUFFER = ByteBuffer.allocate(0);
+  private static final int KIND_OFFSET = 4;
+  private static final int CALL_ID_OFFSET = 5;
 
   private final Sink sink;
   private final SharedLimit.Account memory;
   private final MemoryBreaker breaker;
-  private final Map<Integer, Parts> parts = new HashMap<>();
+  private final Map<Integer, Parts> partsByCall = new HashMap<>();
 
   /** The received bytes of an incomplete message, up to the buffer's position. */
-  private ByteBuffer pending = NOTHING;
+  private ByteBuffer pending = EMPTY_BUFFER;
 
   private boolean isDiscarded;
 
@@ -76,7 +79,7 @@ final class SharedInbox {
     ByteBuffer whole = pending.duplicate().flip();
     readMessages(whole);
     if (whole.position() > 0) {
-      pending = NOTHING;
+      pending = EMPTY_BUFFER;
       appendToPending(whole);
     }
   }
@@ -84,7 +87,7 @@ final class SharedInbox {
   /** Releases the memory of unfinished messages, and drops all later parts. */
   void discard() {
     isDiscarded = true;
-    parts.values().forEach(Parts::drop);
+    partsByCall.values().forEach(Parts::drop);
   }
 
   private void appendToPending(ByteBuffer in) {
@@ -98,9 +101,9 @@ final class SharedInbox {
     while (in.remaining() >= SharedStreamFormat.HEADER_BYTES) {
       int start = in.position();
       int size = in.getInt(start);
-      int kind = Byte.toUnsignedInt(in.get(start + 4));
+      int kind = Byte.toUnsignedInt(in.get(start + KIND_OFFSET));
       boolean isRequest = (kind & ~SharedStreamFormat.MORE) == SharedStreamFormat.REQUEST;
-      int header =
+      int headerBytes =
           SharedStreamFormat.HEADER_BYTES
               + (isRequest ? SharedStreamFormat.REQUEST_EXTRA_BYTES : 0);
       if (size < 0 || size > SharedStreamFormat.MAX_UNSPLIT_BYTES) {
@@ -108,37 +111,37 @@ final class SharedInbox {
             "a message on a shared stream has at most %d bytes, got %d"
                 .formatted(SharedStreamFormat.MAX_UNSPLIT_BYTES, size & 0xffff_ffffL));
       }
-      if (in.remaining() < header + size) {
+      if (in.remaining() < headerBytes + size) {
         return;
       }
       byte[] payload = new byte[size];
-      in.position(start + header).get(payload);
-      int call = in.getInt(start + 5);
+      in.position(start + headerBytes).get(payload);
+      int callId = in.getInt(start + CALL_ID_OFFSET);
       int method =
           isRequest ? Byte.toUnsignedInt(in.get(start + SharedStreamFormat.HEADER_BYTES)) : 0;
-      int budget = isRequest ? in.getInt(start + SharedStreamFormat.HEADER_BYTES + 1) : 0;
-      onPart(kind, call, method, budget, payload);
+      int budgetMicros = isRequest ? in.getInt(start + SharedStreamFormat.HEADER_BYTES + 1) : 0;
+      onPart(kind, callId, method, budgetMicros, payload);
     }
   }
 
-  private void onPart(int kind, int call, int method, int budget, byte[] payload) {
+  private void onPart(int kind, int callId, int method, int budgetMicros, byte[] payload) {
     if ((kind & SharedStreamFormat.MORE) != 0) {
-      if (parts.size() == MAX_UNFINISHED_MESSAGES && !parts.containsKey(call)) {
+      if (partsByCall.size() == MAX_UNFINISHED_MESSAGES && !partsByCall.containsKey(callId)) {
         throw new MalformedMessageException(MAX_UNFINISHED_MESSAGES + " messages are unfinished");
       }
-      parts.computeIfAbsent(call, unused -> new Parts()).add(payload);
+      partsByCall.computeIfAbsent(callId, unused -> new Parts()).add(payload);
       return;
     }
-    Parts earlierParts = parts.isEmpty() ? null : parts.remove(call);
+    Parts earlierParts = partsByCall.isEmpty() ? null : partsByCall.remove(callId);
     Bytes whole = earlierParts == null ? Bytes.wrap(payload) : earlierParts.finish(payload);
     if (whole == null) {
-      sink.dropped(call);
+      sink.dropped(callId);
       return;
     }
     switch (kind) {
-      case SharedStreamFormat.REQUEST -> sink.request(call, method, budget, whole);
-      case SharedStreamFormat.RESPONSE -> sink.response(call, whole);
-      case SharedStreamFormat.FAILURE -> sink.failure(call);
+      case SharedStreamFormat.REQUEST -> sink.request(callId, method, budgetMicros, whole);
+      case SharedStreamFormat.RESPONSE -> sink.response(callId, whole);
+      case SharedStreamFormat.FAILURE -> sink.failure(callId);
       default -> throw new MalformedMessageException("unknown kind of message " + kind);
     }
   }
@@ -147,7 +150,7 @@ final class SharedInbox {
   private final class Parts {
     private final List<byte[]> buffers = new ArrayList<>();
     private int size;
-    private long countedBytes;
+    private long reservedBytes;
     private boolean isDropped;
 
     void add(byte[] part) {
@@ -156,7 +159,7 @@ final class SharedInbox {
       if (isDropped || isDiscarded || !breaker.admits(size) || !memory.tryTake(counted)) {
         drop();
       } else {
-        countedBytes += counted;
+        reservedBytes += counted;
         buffers.add(part);
       }
     }
@@ -188,8 +191,8 @@ final class SharedInbox {
     void drop() {
       isDropped = true;
       buffers.clear();
-      memory.release(countedBytes);
-      countedBytes = 0;
+      memory.release(reservedBytes);
+      reservedBytes = 0;
     }
   }
 }

@@ -10,7 +10,8 @@ import network.wcn.domain.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes messages to a shared stream, and batches those that are ready at the same time.
+ * Writes messages to a shared stream (one QUIC stream that multiplexes many calls), and batches
+ * those that are ready at the same time.
  *
  * <p>Large payloads are written in parts, so that a small message waits for at most one part. While
  * the peer reads slowly, requests are queued here, and a queued request whose call has ended is
@@ -41,7 +42,7 @@ final class SharedOutbox {
   private final QuicStack stack;
   private final QuicStream stream;
   private final @Nullable PeerUsage usage;
-  private final Runnable whenTaken;
+  private final Runnable onWritten;
 
   /** The next part of each large payload. */
   private final Deque<Batch> largeParts = new ArrayDeque<>();
@@ -52,25 +53,25 @@ final class SharedOutbox {
   private List<Runnable> afterSending = new ArrayList<>();
 
   private long unsentBytes;
-  private boolean isFlushDue;
+  private boolean isFlushScheduled;
 
   /**
    * Creates the outbox of one stream.
    *
    * @param usage accounts for the unsent responses on a server, and is null on a client
-   * @param whenTaken runs after each completed write
+   * @param onWritten runs after each completed write
    */
   SharedOutbox(
       QuicStack stack,
       QuicStream stream,
       @Nullable PeerUsage usage,
       LargePayloads order,
-      Runnable whenTaken) {
+      Runnable onWritten) {
     this.order = order;
     this.stack = stack;
     this.stream = stream;
     this.usage = usage;
-    this.whenTaken = whenTaken;
+    this.onWritten = onWritten;
   }
 
   /**
@@ -79,26 +80,32 @@ final class SharedOutbox {
    * @param isAwaited whether the caller still waits for the response
    */
   void sendRequest(
-      int call, int method, int budgetMicros, Bytes payload, BooleanSupplier isAwaited) {
+      int callId, int method, int budgetMicros, Bytes payload, BooleanSupplier isAwaited) {
     add(
         new Message(
-            SharedStreamFormat.REQUEST, call, method, budgetMicros, payload, isAwaited, () -> {}));
+            SharedStreamFormat.REQUEST,
+            callId,
+            method,
+            budgetMicros,
+            payload,
+            isAwaited,
+            () -> {}));
   }
 
   /** Returns whether the queue has room for a request of this size. */
   boolean hasRoomFor(int bytes) {
     if (unsentBytes + bytes > MAX_BYTES) {
-      dropUnawaited();
+      dropAbandonedRequests();
     }
     return unsentBytes + bytes <= MAX_BYTES;
   }
 
-  private void dropUnawaited() {
-    smallMessages.removeIf(this::releaseIfUnawaited);
-    largeParts.removeIf(next -> next.from == 0 && releaseIfUnawaited(next.messages.getFirst()));
+  private void dropAbandonedRequests() {
+    smallMessages.removeIf(this::releaseIfAbandoned);
+    largeParts.removeIf(next -> next.offset == 0 && releaseIfAbandoned(next.messages.getFirst()));
   }
 
-  private boolean releaseIfUnawaited(Message message) {
+  private boolean releaseIfAbandoned(Message message) {
     if (message.isAwaited.getAsBoolean()) {
       return false;
     }
@@ -109,12 +116,12 @@ final class SharedOutbox {
   /**
    * Sends a response. {@code whenSent} runs once QUIC has accepted all of it, or it is discarded.
    */
-  void sendResponse(int call, Bytes payload, Runnable whenSent) {
-    add(new Message(SharedStreamFormat.RESPONSE, call, 0, 0, payload, () -> true, whenSent));
+  void sendResponse(int callId, Bytes payload, Runnable whenSent) {
+    add(new Message(SharedStreamFormat.RESPONSE, callId, 0, 0, payload, () -> true, whenSent));
   }
 
-  void sendFailure(int call) {
-    add(new Message(SharedStreamFormat.FAILURE, call, 0, 0, Bytes.empty(), () -> true, () -> {}));
+  void sendFailure(int callId) {
+    add(new Message(SharedStreamFormat.FAILURE, callId, 0, 0, Bytes.empty(), () -> true, () -> {}));
   }
 
   private void add(Message message) {
@@ -124,8 +131,8 @@ final class SharedOutbox {
     } else {
       largeParts.add(new Batch(List.of(message), 0, SharedStreamFormat.PART_BYTES));
     }
-    if (!isFlushDue) {
-      isFlushDue = true;
+    if (!isFlushScheduled) {
+      isFlushScheduled = true;
       stack.execute(this::flush);
     }
   }
@@ -135,8 +142,8 @@ final class SharedOutbox {
    * the acknowledgement.
    */
   void flush() {
-    if (isFlushDue) {
-      isFlushDue = false;
+    if (isFlushScheduled) {
+      isFlushScheduled = false;
       writeWaiting();
     }
   }
@@ -145,7 +152,7 @@ final class SharedOutbox {
   void writeWaiting() {
     boolean isServer = usage != null;
     if (isServer || unsentBytes <= WRITE_AHEAD_BYTES || stream.isWritable()) {
-      dropUnawaited();
+      dropAbandonedRequests();
       if (!smallMessages.isEmpty()) {
         List<Message> due = smallMessages;
         smallMessages = new ArrayList<>();
@@ -154,8 +161,8 @@ final class SharedOutbox {
     }
     while (!largeParts.isEmpty() && stream.isWritable()) {
       Batch next = largeParts.remove();
-      if (!next.messages.getFirst().endsWithin(next.from, next.limit)) {
-        Batch rest = new Batch(next.messages, next.from + next.limit, next.limit);
+      if (!next.messages.getFirst().endsWithin(next.offset, next.maxPartBytes)) {
+        Batch rest = new Batch(next.messages, next.offset + next.maxPartBytes, next.maxPartBytes);
         switch (order) {
           case IN_TURNS -> largeParts.addLast(rest);
           case IN_ORDER -> largeParts.addFirst(rest);
@@ -206,17 +213,17 @@ final class SharedOutbox {
   /** Messages, or one part of a large one, that are written at once. */
   private final class Batch implements QuicStream.Chunk {
     private final List<Message> messages;
-    private final int from;
-    private final int limit;
+    private final int offset;
+    private final int maxPartBytes;
     private final int size;
 
-    Batch(List<Message> messages, int from, int limit) {
+    Batch(List<Message> messages, int offset, int maxPartBytes) {
       this.messages = messages;
-      this.from = from;
-      this.limit = limit;
+      this.offset = offset;
+      this.maxPartBytes = maxPartBytes;
       int sum = 0;
       for (Message message : messages) {
-        sum += message.partSize(from, limit);
+        sum += message.partSize(offset, maxPartBytes);
       }
       this.size = sum;
     }
@@ -229,7 +236,7 @@ final class SharedOutbox {
     @Override
     public void writeTo(ByteBuffer out) {
       for (Message message : messages) {
-        message.writePart(out, from, limit);
+        message.writePart(out, offset, maxPartBytes);
       }
     }
 
@@ -239,17 +246,17 @@ final class SharedOutbox {
         usage.onWriteEnd();
       }
       for (Message message : messages) {
-        if (message.endsWithin(from, limit)) {
+        if (message.endsWithin(offset, maxPartBytes)) {
           release(message);
         }
       }
-      whenTaken.run();
+      onWritten.run();
     }
   }
 
   private record Message(
       int kind,
-      int call,
+      int callId,
       int method,
       int budgetMicros,
       Bytes payload,
@@ -259,24 +266,26 @@ final class SharedOutbox {
       return SharedStreamFormat.HEADER_BYTES + payload.size();
     }
 
-    /** Returns the size of the part that begins at {@code from}, with its header. */
-    int partSize(int from, int limit) {
+    /** Returns the size of the part that begins at {@code offset}, with its header. */
+    int partSize(int offset, int maxPartBytes) {
       int extra = kind == SharedStreamFormat.REQUEST ? SharedStreamFormat.REQUEST_EXTRA_BYTES : 0;
-      return SharedStreamFormat.HEADER_BYTES + extra + Math.min(limit, payload.size() - from);
+      return SharedStreamFormat.HEADER_BYTES
+          + extra
+          + Math.min(maxPartBytes, payload.size() - offset);
     }
 
-    boolean endsWithin(int from, int limit) {
-      return payload.size() - from <= limit;
+    boolean endsWithin(int offset, int maxPartBytes) {
+      return payload.size() - offset <= maxPartBytes;
     }
 
-    void writePart(ByteBuffer out, int from, int limit) {
-      int size = Math.min(limit, payload.size() - from);
-      int more = endsWithin(from, limit) ? 0 : SharedStreamFormat.MORE;
-      out.putInt(size).put((byte) (kind | more)).putInt(call);
+    void writePart(ByteBuffer out, int offset, int maxPartBytes) {
+      int size = Math.min(maxPartBytes, payload.size() - offset);
+      int moreFlag = endsWithin(offset, maxPartBytes) ? 0 : SharedStreamFormat.MORE;
+      out.putInt(size).put((byte) (kind | moreFlag)).putInt(callId);
       if (kind == SharedStreamFormat.REQUEST) {
         out.put((byte) method).putInt(budgetMicros);
       }
-      out.put(payload.unsafeArray(), from, size);
+      out.put(payload.unsafeArray(), offset, size);
     }
   }
 }

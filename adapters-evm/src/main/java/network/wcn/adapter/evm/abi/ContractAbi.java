@@ -139,20 +139,27 @@ public final class ContractAbi {
   }
 
   private static ContractView view(Tuple view) {
+    OperatorId owner = operatorId(view.get(0));
+    ContractSettings settings = settings(view.get(1));
+    BigInteger version = view.get(2);
+    long keyspaceVersion = unsigned(view.get(3));
+    Tuple[] slots = view.get(4);
+    Tuple[] keyspaces = view.get(5);
     Tuple migration = view.get(6);
+    OperatorId maintenanceHolder = operatorId(view.get(7));
     return new ContractView(
-        operatorId(view.get(0)),
-        settings(view.get(1)),
-        Arrays.stream(view.<Tuple[]>get(4)).map(ContractAbi::slot).toList(),
-        Arrays.stream(view.<Tuple[]>get(5)).map(ContractAbi::keyspace).toList(),
-        unsigned(view.get(3)),
+        owner,
+        settings,
+        Arrays.stream(slots).map(ContractAbi::slot).toList(),
+        Arrays.stream(keyspaces).map(ContractAbi::keyspace).toList(),
+        keyspaceVersion,
         new ContractMigration(
             unsigned(migration.get(0)),
             unsigned(migration.get(1)),
             unsigned(migration.get(2)),
             new SlotMask(migration.get(3))),
-        Optional.of(operatorId(view.get(7))).filter(holder -> !holder.isZero()),
-        view.get(2));
+        Optional.of(maintenanceHolder).filter(holder -> !holder.isZero()),
+        version);
   }
 
   /** Reads a slot. It is empty if it has the zero address and no data. */

@@ -24,7 +24,10 @@ import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.port.incentive.IncentiveContracts.EncodedCall;
 
-/** Encodes the transactions for one set of contracts. */
+/**
+ * Encodes each {@link IncentiveCall} as ABI calldata, and finds the address of its target among one
+ * network's staking and rewards contracts.
+ */
 final class CallAbi {
   static final String PARAMETERS = "(uint16,uint16,uint32,uint32,uint128,uint128)";
   static final String PENALTY_RULES = "(uint16,uint16,uint16)";
@@ -39,7 +42,7 @@ final class CallAbi {
   /**
    * Returns the target contract and the calldata of {@code call}.
    *
-   * @throws IllegalStateException if the call is for a contract that the set lacks
+   * @throws IllegalStateException if the call is for a contract that this network does not have
    */
   EncodedCall encode(IncentiveCall call) {
     return switch (call) {

@@ -22,9 +22,8 @@ import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.port.incentive.StakingReader;
 
 /**
- * The contracts of the incentive layer on an EVM chain. One address is enough to find them all,
- * since the contracts store each other's addresses. An instance owns the connection that it is
- * given.
+ * The staking and rewards contracts on an EVM chain. One address is enough to find them all, since
+ * the contracts store each other's addresses. An instance owns the connection that it is given.
  */
 public final class EvmIncentiveContracts implements IncentiveContracts {
   public static final long OP_MAINNET = 10;
@@ -35,7 +34,10 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
 
   private final EvmConnection chain;
 
-  /** Replaced when the network turns out to be open, or to have a new governor. */
+  /**
+   * Holds the contracts' addresses. Replaced when the contracts of an open network are discovered,
+   * or its governor changes.
+   */
   private volatile CallAbi calls;
 
   EvmIncentiveContracts(EvmConnection chain, Map<IncentiveContract, OperatorId> addresses) {
@@ -55,7 +57,7 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
   }
 
   /**
-   * Finds all contracts from NodePerformanceRewards.
+   * Finds all contracts from the address of the NodePerformanceRewards contract.
    *
    * @throws ChainException if the chain does not answer, or has no such contract at that address
    */
@@ -72,11 +74,11 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
                 IncentiveContract.REGISTRY, manager.readAddress("registry()"),
                 IncentiveContract.PERFORMANCE_MANAGER, manager.address(),
                 IncentiveContract.REWARDS, address));
-    contracts.findOpenContracts();
+    contracts.findOpenNetworkContracts();
     return contracts;
   }
 
-  private void findOpenContracts() {
+  private void findOpenNetworkContracts() {
     ContractReader rewards = new ContractReader(chain, calls.address(IncentiveContract.REWARDS));
     if (!rewards.supports("admission()")) {
       return;
@@ -95,7 +97,7 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
   }
 
   /**
-   * Finds the contracts of staking from the distributor.
+   * Finds the staking contracts from the address of the reward distributor.
    *
    * @throws ChainException if the chain does not answer, or has no such contract at that address
    */
@@ -139,7 +141,7 @@ public final class EvmIncentiveContracts implements IncentiveContracts {
   @Override
   public Optional<OpenNetworkReader> open() {
     if (has(IncentiveContract.REWARDS) && !isGovernorCurrent()) {
-      findOpenContracts();
+      findOpenNetworkContracts();
     }
     return has(IncentiveContract.ADMISSION)
         ? Optional.of(new EvmOpenNetworkReader(chain, calls))

@@ -36,16 +36,20 @@ import network.wcn.domain.open.Standing;
 import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
 
-/** Reads the contracts of an open network. */
+/**
+ * Reads the admission, delegation and governor contracts of an open network, and converts their ABI
+ * tuples to domain types.
+ */
 final class EvmOpenNetworkReader implements OpenNetworkReader {
   /**
-   * This many standings, with all their backers, stay within the providers' gas limit for a call.
+   * The page size for reading each operator's {@link Standing}. Keeps a call within the providers'
+   * gas limit.
    */
   private static final int STANDINGS_PER_CALL = 16;
 
-  private static final String STATE =
+  private static final String STATE_ABI_TYPE =
       "(" + OpenCallAbi.ADMISSION_RULES + ",(uint256,uint256,uint256,uint256,uint16),address[])";
-  private static final String STANDINGS =
+  private static final String STANDINGS_ABI_TYPE =
       "((uint256,address,uint256,bool,uint16,uint8,uint256,uint256,address[],bytes)[])";
 
   private final EvmConnection chain;
@@ -75,13 +79,13 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
   public Roster roster() {
     long now = chain.head().timeSeconds();
     ContractView view = EvmClusterContract.viewAt(chain, cluster());
-    Tuple state = admission.read(STATE, answer -> answer, "getState()");
+    Tuple state = admission.read(STATE_ABI_TYPE, answer -> answer, "getState()");
     Tuple progress = state.get(1);
-    List<OperatorId> queue = Abi.accounts(state, 2);
+    List<OperatorId> candidateQueue = Abi.accounts(state, 2);
     List<OperatorEntry> members =
         view.operatorSlots().stream()
             .flatMap(Optional::stream)
-            .filter(listed -> !queue.contains(listed.id()))
+            .filter(listed -> !candidateQueue.contains(listed.id()))
             .toList();
     PerformanceReader performance = new EvmPerformanceReader(chain, calls);
     return new Roster(
@@ -95,7 +99,8 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
             new Epoch(Abi.number(progress, 3)),
             progress.<Integer>get(4)),
         standings(members),
-        standings(queue.stream().map(id -> new OperatorEntry(id, Bytes.empty())).toList()).stream()
+        standings(candidateQueue.stream().map(id -> new OperatorEntry(id, Bytes.empty())).toList())
+            .stream()
             .filter(Standing::isCandidate)
             .toList(),
         performance.parameters(Epoch.at(now)).minStakeWeight(),
@@ -130,7 +135,7 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
         .flatMap(page ->
             admission
                 .read(
-                    STANDINGS,
+                    STANDINGS_ABI_TYPE,
                     answer -> standings(page, answer.get(0)),
                     "standingsOf(address[])",
                     (Object) Abi.addresses(page.stream().map(OperatorEntry::id).toList()))

@@ -32,10 +32,11 @@ final class EvmPerformanceReader implements PerformanceReader {
    * Small, because each epoch reads the weights of all backers, and providers limit the gas of a
    * call.
    */
-  private static final int BACKED_EPOCHS_PER_PAGE = 13;
+  private static final int OPEN_NETWORK_EPOCHS_PER_PAGE = 13;
 
-  private static final String OPERATORS = "((address,uint256,uint256,address,uint256,bytes32)[])";
-  private static final String CLAIMS =
+  private static final String OPERATORS_ABI_TYPE =
+      "((address,uint256,uint256,address,uint256,bytes32)[])";
+  private static final String CLAIMS_ABI_TYPE =
       "((uint256,uint256,bool,uint256,uint16," + CallAbi.PARAMETERS + ")[])";
 
   private final EvmConnection chain;
@@ -61,13 +62,13 @@ final class EvmPerformanceReader implements PerformanceReader {
     List<RegisteredOperator> all = new ArrayList<>();
     List<RegisteredOperator> page;
     do {
-      int skipped = all.size();
+      int offset = all.size();
       page =
           registry.read(
-              OPERATORS,
-              answer -> elements(answer, (tuple, i) -> operator(skipped + i + 1L, tuple)),
+              OPERATORS_ABI_TYPE,
+              answer -> elements(answer, (tuple, i) -> operator(offset + i + 1L, tuple)),
               "operators(uint64,uint64)",
-              Abi.big(skipped),
+              Abi.big(offset),
               Abi.big(OPERATORS_PER_PAGE));
       all.addAll(page);
     } while (page.size() == OPERATORS_PER_PAGE);
@@ -144,14 +145,14 @@ final class EvmPerformanceReader implements PerformanceReader {
   @Override
   public List<Claim> claims(OperatorId account, Epoch first, Epoch end) {
     List<Claim> claims = new ArrayList<>();
-    boolean isOpen = contracts.addresses().containsKey(IncentiveContract.ADMISSION);
-    int pageSize = isOpen ? BACKED_EPOCHS_PER_PAGE : Claim.MAX_EPOCHS_PER_CALL;
+    boolean isOpenNetwork = contracts.addresses().containsKey(IncentiveContract.ADMISSION);
+    int pageSize = isOpenNetwork ? OPEN_NETWORK_EPOCHS_PER_PAGE : Claim.MAX_EPOCHS_PER_CALL;
     for (long number = first.number(); number < end.number(); number += pageSize) {
       Epoch from = new Epoch(number);
       long count = Math.min(pageSize, end.number() - number);
       claims.addAll(
           rewards.read(
-              CLAIMS,
+              CLAIMS_ABI_TYPE,
               answer -> elements(answer, (tuple, i) -> claim(account, from.plus(i), tuple)),
               "claimsOf(address,uint64,uint64)",
               account,

@@ -19,10 +19,11 @@ import network.wcn.port.cluster.ChainException;
 import network.wcn.port.incentive.IncentiveContracts;
 
 /**
- * Deploys the contracts of the incentive layer. Each contract except the test token and the
- * governor takes two transactions: its code, and an ERC-1967 proxy that initializes it.
+ * Deploys the staking, rewards and governance contracts. Each contract except the test token and
+ * the governor takes two transactions: its code, and an ERC-1967 proxy that initializes it.
  *
- * <p>Methods throw {@link ChainException} if the chain fails; what is deployed by then stays.
+ * <p>Methods throw {@link ChainException} if the chain fails; contracts that were already deployed
+ * remain on the chain.
  */
 public final class IncentiveDeployment {
   /** The most gas that creating and initializing one of our proxies takes, rounded up. */
@@ -83,9 +84,11 @@ public final class IncentiveDeployment {
   }
 
   /**
-   * Deploys the registry, the performance manager and the rewards contract, and returns the latter.
+   * Deploys the registry, the performance manager and the rewards contract, and returns the address
+   * of the last of these.
    *
-   * @param distributor names the token and the stake: ours, or that of OP Mainnet
+   * @param distributor the staking reward distributor, from which the token and stake contracts are
+   *     found
    * @param oracle the account that may send reports
    */
   public OperatorId deployRewards(
@@ -115,10 +118,10 @@ public final class IncentiveDeployment {
   }
 
   /**
-   * Deploys the governor, timelock, delegation and admission contracts, and returns the latter.
-   * They have no authority until a {@link Handover}.
+   * Deploys the governor, timelock, delegation and admission contracts, and returns the address of
+   * the last of these. They have no authority until a {@link Handover}.
    *
-   * @param guardian may pause them
+   * @param guardian the account that may pause the contracts
    */
   public OperatorId deployOpen(
       IncentiveContracts rewards,

@@ -14,18 +14,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings for an EVM chain: providers, polling and timeouts.
  *
- * @param providers at least one, asked in this order; {@code http}, {@code https}, {@code ws} or
- *     {@code wss}, with {@code user:password@} if they need it
+ * @param providers the JSON-RPC URLs in failover order, at least one; {@code http}, {@code https},
+ *     {@code ws} or {@code wss}, with {@code user:password@} if they need it
  * @param chainId the chain that every provider must serve; if empty, the first provider to answer
  *     determines it
- * @param pollInterval how often the version is read for listeners without a subscription
+ * @param pollInterval how often the contract's version is polled for listeners without a
+ *     subscription
  * @param requestTimeout how long one provider may take for one answer
  * @param transactionTimeout how long a call may take to become part of the chain
  * @param feeBumpAfter how long a transaction may be pending before it is sent with a higher fee
  * @param confirmations how many blocks must confirm a transaction, including its own block
  * @param maxGasPriceGwei the highest price that a transaction may offer for a unit of gas
- * @param subscribedPollInterval how often the version is read while a subscription works
- * @param proxies by default those of this process's environment
+ * @param subscribedPollInterval how often the contract's version is polled while a subscription
+ *     works
+ * @param proxies the HTTP proxies; by default from this process's environment
  * @param replaceNonce a stuck transaction with this nonce is replaced even if it may not be ours
  * @param journalDirectory where pending transactions are recorded for later processes
  */
@@ -132,13 +134,13 @@ public record EvmSettings(
     return new EvmSettings(
         providers,
         chainId,
-        Duration.ofSeconds(10),
-        Duration.ofSeconds(5),
-        Duration.ofSeconds(120),
-        Duration.ofSeconds(15),
-        1,
+        /* pollInterval= */ Duration.ofSeconds(10),
+        /* requestTimeout= */ Duration.ofSeconds(5),
+        /* transactionTimeout= */ Duration.ofSeconds(120),
+        /* feeBumpAfter= */ Duration.ofSeconds(15),
+        /* confirmations= */ 1,
         maxGasPriceGwei.orElse(DEFAULT_MAX_GAS_PRICE_GWEI),
-        Duration.ofMinutes(15),
+        /* subscribedPollInterval= */ Duration.ofMinutes(15),
         new ProxyVariables(System::getenv),
         OptionalLong.empty(),
         Optional.empty());

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One server that gives access to the blockchain (a provider), and whether it is healthy.
+ * A client of one blockchain JSON-RPC endpoint (a provider), which tracks the endpoint's health.
  *
  * <p>Its chain ID is checked before the first request, and again after each failure. Three failures
  * in a row open its circuit breaker for ten seconds. A provider that answers with {@code
@@ -47,13 +47,13 @@ final class Provider implements AutoCloseable {
   private final Metrics.Counter requests;
   private final Metrics.Counter errors;
   private volatile long retryAtNanos = System.nanoTime();
-  private volatile boolean isVerified;
+  private volatile boolean isChainIdVerified;
 
   /**
-   * Prepares to ask through {@code rpc}.
+   * Creates a provider that sends its requests through {@code rpc}.
    *
-   * @param chainId expected of every provider; the first that answers sets it if it is {@link
-   *     #UNKNOWN_CHAIN}
+   * @param chainId the expected chain ID, shared by all providers; while it is {@link
+   *     #UNKNOWN_CHAIN}, the first provider to answer sets it
    */
   Provider(String name, JsonRpc rpc, AtomicLong chainId, Metrics metrics) {
     this.name = name;
@@ -147,16 +147,16 @@ final class Provider implements AutoCloseable {
   }
 
   private void verifyChain() {
-    if (isVerified) {
+    if (isChainIdVerified) {
       return;
     }
-    long served = request(Queries.chainId());
-    chainId.compareAndSet(UNKNOWN_CHAIN, served);
-    if (chainId.get() != served) {
+    long servedChainId = request(Queries.chainId());
+    chainId.compareAndSet(UNKNOWN_CHAIN, servedChainId);
+    if (chainId.get() != servedChainId) {
       throw new ChainException(
-          "expected chain ID " + chainId.get() + " of " + name + ", got " + served);
+          "expected chain ID " + chainId.get() + " of " + name + ", got " + servedChainId);
     }
-    isVerified = true;
+    isChainIdVerified = true;
   }
 
   private void recordSuccess() {
@@ -175,7 +175,7 @@ final class Provider implements AutoCloseable {
           System.nanoTime()
               + (pause.compareTo(MAX_RETRY_AFTER) < 0 ? pause : MAX_RETRY_AFTER).toNanos();
     } else {
-      isVerified = false;
+      isChainIdVerified = false;
     }
   }
 

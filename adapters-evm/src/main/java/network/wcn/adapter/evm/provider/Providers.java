@@ -36,6 +36,8 @@ public final class Providers implements AutoCloseable {
   private static final int MAX_ATTEMPTS = 3;
   private static final IntervalFunction BACKOFF =
       IntervalFunction.ofExponentialRandomBackoff(Duration.ofMillis(100), 4);
+  private static final long GETH_DEV_CHAIN_ID = 1_337;
+  private static final long ANVIL_CHAIN_ID = 31_337;
 
   private static final int MAX_ATTEMPTS_WHILE_BUSY = 7;
   private static final IntervalFunction BACKOFF_WHILE_BUSY =
@@ -46,7 +48,7 @@ public final class Providers implements AutoCloseable {
 
   private final List<Provider> providers = new ArrayList<>();
   private final AtomicLong chainId;
-  private final HeadCheck heads;
+  private final HeadCheck headCheck;
   private final Retry retryOnFailure;
   private final Retry retryWhileBusy;
   private volatile boolean isClosed;
@@ -76,7 +78,7 @@ public final class Providers implements AutoCloseable {
               : new HttpRpc(url, settings.requestTimeout());
       providers.add(new Provider(url.toString(), rpc, chainId, metrics));
     }
-    this.heads = new HeadCheck(providers, settings.headCheckInterval(), metrics);
+    this.headCheck = new HeadCheck(providers, settings.headCheckInterval(), metrics);
     this.retryOnFailure =
         Retry.of(
             "chain",
@@ -114,14 +116,14 @@ public final class Providers implements AutoCloseable {
     return chainId.get() == Provider.UNKNOWN_CHAIN ? ask(Queries.chainId()) : chainId.get();
   }
 
-  /** Returns the best head that the latest check found. */
+  /** Returns the best chain head that the latest check found. */
   public Optional<ChainHead> checkedHead() {
-    return heads.head();
+    return headCheck.head();
   }
 
   /** Returns the transport of the provider that is asked first. */
   public JsonRpc preferred() {
-    return providers.get(heads.preferred()).transport();
+    return providers.get(headCheck.preferred()).transport();
   }
 
   /**
@@ -139,7 +141,7 @@ public final class Providers implements AutoCloseable {
     Supplier<T> attempt =
         () -> {
           checkOpen();
-          heads.runIfDue();
+          headCheck.runIfDue();
           return firstAnswer(offset, query);
         };
     try {
@@ -175,7 +177,7 @@ public final class Providers implements AutoCloseable {
 
   private List<Provider> rotated(int offset) {
     List<Provider> rotated = new ArrayList<>(providers);
-    Collections.rotate(rotated, -(heads.preferred() + offset));
+    Collections.rotate(rotated, -(headCheck.preferred() + offset));
     return rotated;
   }
 
@@ -225,6 +227,6 @@ public final class Providers implements AutoCloseable {
    * old head is normal.
    */
   public static boolean isDevelopmentChain(long chainId) {
-    return chainId == 1_337 || chainId == 31_337;
+    return chainId == GETH_DEV_CHAIN_ID || chainId == ANVIL_CHAIN_ID;
   }
 }

@@ -35,7 +35,7 @@ public final class RpcMessages {
   /**
    * Reads one message.
    *
-   * @throws ChainException if {@code text} is no JSON object
+   * @throws ChainException if {@code text} is not a JSON object
    */
   public static JsonNode parse(String text, ProviderUrl from) {
     try {

@@ -23,18 +23,18 @@ import network.wcn.port.cluster.ChainException;
 import org.web3j.protocol.core.Request;
 
 /**
- * Calls a provider of the blockchain over WebSocket, which also announces changes at once.
+ * A JSON-RPC client over WebSocket, which can also subscribe to a contract's logs.
  *
  * <p>The first call that finds no connection opens one. A call or a ping that times out closes the
  * connection, because the connection may be dead; the next call opens another.
  */
 public final class WebSocketRpc implements JsonRpc {
   /** Numbers the connections of all providers. */
-  private static final AtomicLong SESSIONS = new AtomicLong();
+  private static final AtomicLong SESSION_COUNTER = new AtomicLong();
 
   private final ProviderUrl url;
   private final Duration timeout;
-  private final Optional<OperatorId> watched;
+  private final Optional<OperatorId> watchedContract;
   private final Runnable onNotification;
   private final HttpClient http;
   private Optional<Session> currentSession = Optional.empty();
@@ -43,15 +43,18 @@ public final class WebSocketRpc implements JsonRpc {
   /**
    * Prepares to connect.
    *
-   * @param timeout for one answer
-   * @param watched each connection subscribes to the logs of this contract
+   * @param timeout the timeout of each request
+   * @param watchedContract the contract to whose logs each connection subscribes
    * @param onNotification runs when that contract logs something; must not block
    */
   public WebSocketRpc(
-      ProviderUrl url, Duration timeout, Optional<OperatorId> watched, Runnable onNotification) {
+      ProviderUrl url,
+      Duration timeout,
+      Optional<OperatorId> watchedContract,
+      Runnable onNotification) {
     this.url = url;
     this.timeout = timeout;
-    this.watched = watched;
+    this.watchedContract = watchedContract;
     this.onNotification = onNotification;
     this.http = url.newClient(timeout);
   }
@@ -82,7 +85,7 @@ public final class WebSocketRpc implements JsonRpc {
     if (currentSession.isEmpty() || currentSession.get().isEnded) {
       Session session = new Session();
       currentSession = Optional.of(session);
-      watched.ifPresent(session::subscribe);
+      watchedContract.ifPresent(session::subscribe);
     }
     return currentSession.get();
   }
@@ -108,7 +111,7 @@ public final class WebSocketRpc implements JsonRpc {
 
   /** One connection. */
   private final class Session implements WebSocket.Listener {
-    private final long number = SESSIONS.incrementAndGet();
+    private final long number = SESSION_COUNTER.incrementAndGet();
     private final Map<Long, CompletableFuture<JsonNode>> pendingReplies = new ConcurrentHashMap<>();
     private final StringBuilder partialMessage = new StringBuilder();
     private final CompletableFuture<WebSocket> connectedSocket;
@@ -153,12 +156,12 @@ public final class WebSocketRpc implements JsonRpc {
       return OptionalLong.of(number);
     }
 
-    /** Sends a request; the answer is the whole message. */
+    /** Sends a request, and returns the whole JSON-RPC response, which may be an error. */
     synchronized CompletableFuture<JsonNode> ask(Request<?, ?> request) {
       String text = RpcMessages.encode(request);
       CompletableFuture<JsonNode> answer = new CompletableFuture<>();
       pendingReplies.put(request.getId(), answer);
-      lastSend = lastSend.thenCompose(socket -> socket.sendText(text, true));
+      lastSend = lastSend.thenCompose(socket -> socket.sendText(text, /* last= */ true));
       var _ =
           lastSend.exceptionally(fault -> {
             answer.completeExceptionally(fault);

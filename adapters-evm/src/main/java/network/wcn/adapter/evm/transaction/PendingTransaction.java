@@ -52,10 +52,10 @@ final class PendingTransaction {
   private final EvmSettings settings;
   private final NonceSearch nonceSearch;
   private final TransactionJournal journal;
-  private final Metrics.Counter bumps;
+  private final Metrics.Counter feeBumps;
 
   /** The signed versions by hash, the latest last. */
-  private final SequencedMap<String, Bytes> versions = new LinkedHashMap<>();
+  private final SequencedMap<String, Bytes> signedVersions = new LinkedHashMap<>();
 
   private UnsignedTransaction transaction;
   private long bumpAtNanos;
@@ -68,7 +68,7 @@ final class PendingTransaction {
    * Whether an unknown transaction has the nonce in the pool. If so, the fee is not raised, because
    * that could replace the other transaction.
    */
-  private boolean isBlocked;
+  private boolean isBlockedByOtherTransaction;
 
   private boolean wasAccepted;
 
@@ -87,7 +87,7 @@ final class PendingTransaction {
       UnsignedTransaction transaction,
       Optional<UnsignedTransaction.Fees> replacedFees,
       TransactionJournal journal,
-      Metrics.Counter bumps) {
+      Metrics.Counter feeBumps) {
     this.providers = providers;
     this.signer = signer;
     this.settings = settings;
@@ -95,7 +95,7 @@ final class PendingTransaction {
     this.nonceSearch = new NonceSearch(providers, signer.account(), transaction.nonce());
     this.replacedFees = replacedFees;
     this.journal = journal;
-    this.bumps = bumps;
+    this.feeBumps = feeBumps;
   }
 
   /**
@@ -113,7 +113,7 @@ final class PendingTransaction {
       Duration pause = PAUSES.after(round);
       sleep(pause);
       try {
-        Optional<Outcome> outcome = outcome();
+        Optional<Outcome> outcome = findOutcome();
         if (outcome.isPresent()) {
           if (isConfirmed(outcome.get().receipt().blockNumber())) {
             return outcome;
@@ -127,7 +127,7 @@ final class PendingTransaction {
         lastFailure = Optional.of(fault);
       }
     }
-    if (isBlocked && ownInclusion().isEmpty()) {
+    if (isBlockedByOtherTransaction && ownInclusion().isEmpty()) {
       throw new ChainException(
           NonceChoice.blockedMessage(signer.account(), transaction.nonce(), Optional.empty()));
     }
@@ -179,19 +179,19 @@ final class PendingTransaction {
    * a transaction without broadcasting it.
    */
   private void sendLatest() {
-    if (!isBlocked) {
+    if (!isBlockedByOtherTransaction) {
       journal.record(transaction);
     }
     try {
-      providers.askOnce(sendCount++, Queries.send(versions.lastEntry().getValue()));
+      providers.askOnce(sendCount++, Queries.send(signedVersions.lastEntry().getValue()));
       wasAccepted = true;
-      isBlocked = false;
+      isBlockedByOtherTransaction = false;
     } catch (JsonRpcException refused) {
       // The pooled transaction with this nonce may be an earlier version of this one, or
       // the stuck transaction that it replaces.
-      boolean mayBeOurs = wasAccepted || versions.size() > 1 || replacedFees.isPresent();
-      isBlocked |= refused.isReplacementRefused() && !mayBeOurs;
-      if (!mayBeOurs && (isBlocked || refused.isInvalidTransaction())) {
+      boolean mayBeOurs = wasAccepted || signedVersions.size() > 1 || replacedFees.isPresent();
+      isBlockedByOtherTransaction |= refused.isReplacementRefused() && !mayBeOurs;
+      if (!mayBeOurs && (isBlockedByOtherTransaction || refused.isInvalidTransaction())) {
         journal.clear();
       }
       throw refused;
@@ -201,7 +201,7 @@ final class PendingTransaction {
   private void onPending(Supplier<UnsignedTransaction.Fees> fees, boolean isResendDue) {
     roundsWithoutReceipt = 0;
     inclusion = Optional.empty();
-    boolean isBumpDue = !isBlocked && System.nanoTime() - bumpAtNanos >= 0;
+    boolean isBumpDue = !isBlockedByOtherTransaction && System.nanoTime() - bumpAtNanos >= 0;
     if (isBumpDue) {
       raiseFee(fees.get());
     }
@@ -220,7 +220,7 @@ final class PendingTransaction {
         transaction.withFees(transaction.fees().bumped().atLeast(marketFees));
     if (!isTooExpensive(raised)) {
       sign(raised);
-      bumps.increment();
+      feeBumps.increment();
       log.atInfo().addKeyValue("nonce", transaction.nonce()).log("Raising the fee");
     }
   }
@@ -236,7 +236,7 @@ final class PendingTransaction {
   private void sign(UnsignedTransaction next) {
     Bytes signed = signer.sign(next);
     transaction = next;
-    versions.put(Hex.of(Bytes.wrap(Hash.sha3(signed.toArray()))), signed);
+    signedVersions.put(Hex.of(Bytes.wrap(Hash.sha3(signed.toArray()))), signed);
     bumpAtNanos = System.nanoTime() + settings.feeBumpAfter().toNanos();
   }
 
@@ -244,8 +244,8 @@ final class PendingTransaction {
    * Looks for a receipt of any version. Each round without a receipt starts with another provider,
    * because the first may lag.
    */
-  private Optional<Outcome> outcome() {
-    for (String hash : versions.keySet()) {
+  private Optional<Outcome> findOutcome() {
+    for (String hash : signedVersions.keySet()) {
       try {
         Optional<Outcome> outcome = providers.askFrom(roundsWithoutReceipt, Queries.outcome(hash));
         if (outcome.isPresent()) {
@@ -275,7 +275,7 @@ final class PendingTransaction {
   }
 
   private Optional<Inclusion> ownInclusion() {
-    return inclusion.filter(found -> versions.containsKey(found.hash()));
+    return inclusion.filter(found -> signedVersions.containsKey(found.hash()));
   }
 
   /**
@@ -307,7 +307,7 @@ final class PendingTransaction {
         new ChainException(
             "transaction %s of nonce %d %s%s"
                 .formatted(
-                    versions.keySet(),
+                    signedVersions.keySet(),
                     transaction.nonce(),
                     state,
                     lastFailure.map(e -> " (last error: " + e.getMessage() + ")").orElse("")));

@@ -39,7 +39,7 @@ public final class TransactionSender {
    */
   private static final Map<Account, ReentrantLock> ACCOUNT_LOCKS = new ConcurrentHashMap<>();
 
-  private static final int MAX_NONCES = 20;
+  private static final int MAX_NONCE_ATTEMPTS = 20;
   private static final long MARGIN_PERCENT = 25;
 
   /**
@@ -60,7 +60,7 @@ public final class TransactionSender {
   private final Metrics.Counter refused;
   private final Metrics.Counter failed;
   private final Metrics.Counter conflicts;
-  private final Metrics.Counter bumps;
+  private final Metrics.Counter feeBumps;
 
   /** The block of the latest receipt. A provider may show a receipt before the block's state. */
   private volatile long receiptBlock;
@@ -79,7 +79,7 @@ public final class TransactionSender {
     this.refused = metrics.counter("wcn_chain_transactions", "outcome", "refused");
     this.failed = metrics.counter("wcn_chain_transactions", "outcome", "failed");
     this.conflicts = metrics.counter("wcn_chain_nonce_conflicts");
-    this.bumps = metrics.counter("wcn_chain_fee_bumps");
+    this.feeBumps = metrics.counter("wcn_chain_fee_bumps");
   }
 
   public OperatorId account() {
@@ -105,9 +105,10 @@ public final class TransactionSender {
   }
 
   /**
-   * Returns the gas that a call would take, on a state that has this sender's earlier calls.
+   * Returns the gas that a call would take, on a chain state that includes this sender's earlier
+   * calls.
    *
-   * @param to empty creates a contract
+   * @param to the recipient, or empty to create a contract
    * @throws RevertException if the contract reverts
    */
   public BigInteger gas(Optional<OperatorId> to, Bytes data) {
@@ -128,10 +129,11 @@ public final class TransactionSender {
   /**
    * Sends a transaction, and waits for its receipt.
    *
-   * @param to empty creates a contract
+   * @param to the recipient, or empty to create a contract
    * @throws RevertException if the contract reverts
    * @throws CallNotSentException if the chain or the signer failed before anything was sent
-   * @throws ChainException if the chain does not answer: the call may have been made or not
+   * @throws ChainException if the chain does not answer: the transaction may or may not have been
+   *     mined
    */
   public Receipt submit(Optional<OperatorId> to, Bytes data) {
     try {
@@ -151,7 +153,7 @@ public final class TransactionSender {
     ReentrantLock lock = accountLock();
     lock.lock();
     try {
-      for (int i = 0; i < MAX_NONCES; i++) {
+      for (int i = 0; i < MAX_NONCE_ATTEMPTS; i++) {
         Optional<Outcome> outcome = prepare(to, data).send(this::fees);
         journal.clear();
         if (outcome.isPresent()) {
@@ -164,7 +166,11 @@ public final class TransactionSender {
     }
     throw CallNotSentException.before(
         new ChainException(
-            "other processes used " + MAX_NONCES + " nonces of " + account() + " in a row"));
+            "other processes used "
+                + MAX_NONCE_ATTEMPTS
+                + " nonces of "
+                + account()
+                + " in a row"));
   }
 
   private ReentrantLock accountLock() {
@@ -183,7 +189,7 @@ public final class TransactionSender {
           new UnsignedTransaction(
               providers.chainId(), choice.nonce(), gasLimit(gas(to, data)), to, data, fees());
       return new PendingTransaction(
-          providers, signer, settings, transaction, choice.replacedFees(), journal, bumps);
+          providers, signer, settings, transaction, choice.replacedFees(), journal, feeBumps);
     } catch (ChainException fault) {
       throw CallNotSentException.before(fault);
     }
@@ -209,7 +215,7 @@ public final class TransactionSender {
     return fees(providers);
   }
 
-  /** Returns what a new transaction offers for a unit of gas. */
+  /** Returns the EIP-1559 fees of a new transaction: at most twice the base fee, plus the tip. */
   public static UnsignedTransaction.Fees fees(Providers providers) {
     BigInteger base = providers.ask(Queries.baseFee());
     BigInteger tip = providers.ask(Queries.priorityFee()).max(BigInteger.ONE);

@@ -76,7 +76,7 @@ final class CheckedRow {
     return header;
   }
 
-  /** Returns the payload's size; {@code value} is where {@link #header} has left it. */
+  /** Returns the payload's size; call {@link #header} on {@code value} first. */
   static int payloadSizeBytes(ByteBuffer value) {
     return value.remaining() - Integer.BYTES;
   }

@@ -44,7 +44,16 @@ final class DataFileCheck {
   static final int OVERFLOW = 4;
   private static final int META = 8;
 
-  // Offsets in a meta page. The tree of free pages begins with the size of a page.
+  // Offsets in a page header.
+  private static final int PAGE_NUMBER_AT = 0;
+  private static final int PAGE_KIND_AT = 10;
+  private static final int OVERFLOW_PAGE_COUNT_AT = 12;
+
+  // Offsets in a tree descriptor.
+  private static final int TREE_FLAGS_AT = 4;
+  private static final int TREE_DEPTH_AT = 6;
+
+  // Offsets in a meta page. The first field of the free tree's descriptor holds the page size.
   private static final int MAGIC_AND_VERSION_AT = 16;
   static final int FREE_TREE_AT = 40;
   static final int TABLES_TREE_AT = 88;
@@ -57,7 +66,7 @@ final class DataFileCheck {
   private static final int KEYS_ARE_NUMBERS = 8;
   private static final int IS_TREE = 2;
 
-  /** Greater than all keys, which are shorter. */
+  /** An upper bound that sorts after every valid key. */
   private static final byte[] MAX_KEY = new byte[LmdbTables.MAX_KEY_BYTES + 1];
 
   static {
@@ -71,7 +80,7 @@ final class DataFileCheck {
   /** The pages that are free or in use, for the meta page that is being checked. */
   private final BitSet seenPages = new BitSet();
 
-  private int pages;
+  private int pageCount;
   private long lastTransaction;
 
   /**
@@ -117,8 +126,8 @@ final class DataFileCheck {
     }
   }
 
-  private void require(boolean isRight, long page, String problem) {
-    if (!isRight) {
+  private void require(boolean condition, long page, String problem) {
+    if (!condition) {
       throw LmdbFaults.damaged("page %d of %s is damaged: %s".formatted(page, path, problem));
     }
   }
@@ -134,8 +143,8 @@ final class DataFileCheck {
     walk(newer.asSlice(TABLES_TREE_AT), new Kind(0, IS_TREE, this::checkTable));
     // The file may be shorter if its last pages were never written, but then they are free.
     require(
-        pages <= file.byteSize() / pageBytes || pages == seenPages.length(),
-        newer.get(LONG, 0),
+        pageCount <= file.byteSize() / pageBytes || pageCount == seenPages.length(),
+        newer.get(LONG, PAGE_NUMBER_AT),
         "the number of pages is wrong");
     return lastTransaction;
   }
@@ -154,27 +163,28 @@ final class DataFileCheck {
   private MemorySegment page(long number, int kind) {
     MemorySegment page = file.asSlice(number * pageBytes, pageBytes);
     require(
-        page.get(LONG, 0) == number && page.get(SHORT, 10) == kind,
+        page.get(LONG, PAGE_NUMBER_AT) == number && page.get(SHORT, PAGE_KIND_AT) == kind,
         number,
         "its number or kind is wrong");
     return page;
   }
 
   private void markSeen(long number) {
-    int page = (int) Objects.checkIndex(number, (long) pages);
+    int page = (int) Objects.checkIndex(number, (long) pageCount);
     require(!seenPages.get(page), number, "it is used twice");
     seenPages.set(page);
   }
 
   /** Marks the free pages that {@code meta} lists, and checks its transaction number. */
   private void checkFree(MemorySegment meta) {
-    pages = 1 + (int) Objects.checkIndex(meta.get(LONG, LAST_PAGE_AT), Integer.MAX_VALUE - 1L);
+    pageCount = 1 + (int) Objects.checkIndex(meta.get(LONG, LAST_PAGE_AT), Integer.MAX_VALUE - 1L);
     seenPages.clear();
-    seenPages.set(0, 2);
+    seenPages.set(0, 2); // The two meta pages.
     long transaction = meta.get(LONG, TRANSACTION_AT);
     lastTransaction = transaction == 1 ? 1 : 0; // The first transaction has nothing to replace.
     walk(meta.asSlice(FREE_TREE_AT), new Kind(KEYS_ARE_NUMBERS, 0, this::markFreePages));
-    require(transaction == lastTransaction, meta.get(LONG, 0), "its transaction is wrong");
+    require(
+        transaction == lastTransaction, meta.get(LONG, PAGE_NUMBER_AT), "its transaction is wrong");
   }
 
   private void markFreePages(byte[] transaction, MemorySegment list) {
@@ -187,8 +197,8 @@ final class DataFileCheck {
 
   private void checkTable(byte[] key, MemorySegment tree) {
     String name = new String(key, StandardCharsets.US_ASCII);
-    Optional<RowTable> checked = LmdbTable.content(name, true);
-    if (checked.isEmpty() && LmdbTable.content(name, false).isEmpty()) {
+    Optional<RowTable> checked = LmdbTable.content(name, /* hasChecksums= */ true);
+    if (checked.isEmpty() && LmdbTable.content(name, /* hasChecksums= */ false).isEmpty()) {
       throw LmdbFaults.damaged(path + " is damaged: it has a table " + name);
     }
     walk(
@@ -207,10 +217,10 @@ final class DataFileCheck {
 
   /** Checks the tree whose descriptor is at the start of {@code tree}. */
   private void walk(MemorySegment tree, Kind kind) {
-    int depth = tree.get(SHORT, 6);
+    int depth = tree.get(SHORT, TREE_DEPTH_AT);
     long root = tree.get(LONG, TREE_BYTES - Long.BYTES);
     require(
-        tree.get(SHORT, 4) == kind.flags && (depth == 0) == (root == NO_PAGE),
+        tree.get(SHORT, TREE_FLAGS_AT) == kind.flags && (depth == 0) == (root == NO_PAGE),
         root,
         "its tree is described wrongly");
     if (depth != 0) {
@@ -251,7 +261,7 @@ final class DataFileCheck {
       return value;
     }
     long first = value.get(LONG, 0);
-    int count = page(first, OVERFLOW).get(INT, 12);
+    int count = page(first, OVERFLOW).get(INT, OVERFLOW_PAGE_COUNT_AT);
     for (int i = 0; i < count; i++) {
       markSeen(first + i);
     }

@@ -56,12 +56,12 @@ import org.lmdbjava.Txn;
  * #purge} refuse virtual threads.
  */
 public final class LmdbRecordStore implements CopyableStore {
-  private static final int PURGED_AT_ONCE = 10_000;
+  private static final int MAX_ROWS_PER_PURGE_STEP = 10_000;
 
   /** The stores that this process has open, by the real paths of their directories. */
-  private static final Map<Path, LmdbRecordStore> OPEN = new ConcurrentHashMap<>();
+  private static final Map<Path, LmdbRecordStore> OPEN_STORES = new ConcurrentHashMap<>();
 
-  private final OpenDatabase open;
+  private final OpenDatabase database;
   private final RetentionClock clock;
   private final LmdbTables tables;
   private final LmdbSweep sweep;
@@ -77,15 +77,15 @@ public final class LmdbRecordStore implements CopyableStore {
   private final AtomicBoolean isReadOnlyReported = new AtomicBoolean();
   private volatile boolean isFormatRaised;
   private volatile boolean isMapFull;
-  private volatile long committed;
+  private volatile long lastTransactionId;
   private long sweepLimitRows = Integer.MAX_VALUE;
 
-  private LmdbRecordStore(OpenDatabase open) {
-    this.open = open;
-    clock = open.clock();
-    tables = open.tables();
+  private LmdbRecordStore(OpenDatabase database) {
+    this.database = database;
+    clock = database.clock();
+    tables = database.tables();
     sweep = new LmdbSweep(tables);
-    committed = tables.env().info().lastTransactionId;
+    lastTransactionId = tables.env().info().lastTransactionId;
   }
 
   /**
@@ -94,10 +94,10 @@ public final class LmdbRecordStore implements CopyableStore {
    * reports that once, and all writes fail.
    */
   public static LmdbRecordStore open(Path directory, LmdbSettings settings, WallClock clock) {
-    OpenDatabase open = OpenDatabase.open(directory, settings, clock);
-    LmdbRecordStore store = new LmdbRecordStore(open);
-    OPEN.put(open.directory().root(), store);
-    if (open.whyReadOnly().isEmpty()) {
+    OpenDatabase database = OpenDatabase.open(directory, settings, clock);
+    LmdbRecordStore store = new LmdbRecordStore(database);
+    OPEN_STORES.put(database.directory().root(), store);
+    if (database.whyReadOnly().isEmpty()) {
       int rows = settings.sweepRowsPerSecond();
       Future<?> _ =
           store.sweeper.scheduleWithFixedDelay(
@@ -108,28 +108,28 @@ public final class LmdbRecordStore implements CopyableStore {
 
   /** Returns the store that this process has open in {@code directory}, if there is one. */
   static Optional<LmdbRecordStore> openIn(Path directory) throws IOException {
-    return Optional.ofNullable(OPEN.get(directory.toRealPath()));
+    return Optional.ofNullable(OPEN_STORES.get(directory.toRealPath()));
   }
 
-  private <T> T whileOpen(String doing, Supplier<T> work) {
+  private <T> T whileOpen(String activity, Supplier<T> work) {
     gate.enter();
     try {
       return work.get();
     } catch (LmdbException e) {
-      throw LmdbFaults.of(doing, e);
+      throw LmdbFaults.of(activity, e);
     } catch (MalformedMessageException e) {
-      throw StoreException.ofDamage(doing, e);
+      throw StoreException.ofDamage(activity, e);
     } finally {
       gate.leave();
     }
   }
 
-  private <T> T withWriteLock(String doing, Supplier<T> work) {
+  private <T> T withWriteLock(String activity, Supplier<T> work) {
     if (Thread.currentThread().isVirtual()) {
       throw new IllegalStateException("a write needs a platform thread");
     }
     return whileOpen(
-        doing,
+        activity,
         () -> {
           writeLock.lock();
           try {
@@ -138,16 +138,16 @@ public final class LmdbRecordStore implements CopyableStore {
             if (e instanceof Env.MapFullException) {
               isMapFull = true;
             }
-            throw LmdbFaults.ofWriting(doing, e, open.usableBytes());
+            throw LmdbFaults.ofWriting(activity, e, database.usableBytes());
           } finally {
             writeLock.unlock();
           }
         });
   }
 
-  private <T> T whileWritable(String doing, Supplier<T> work) {
-    StoreDirectory.checkWritable(open.whyReadOnly());
-    return withWriteLock(doing, work);
+  private <T> T whileWritable(String activity, Supplier<T> work) {
+    StoreDirectory.checkWritable(database.whyReadOnly());
+    return withWriteLock(activity, work);
   }
 
   @Override
@@ -159,9 +159,9 @@ public final class LmdbRecordStore implements CopyableStore {
     return key.sizeBytes() <= longestKeyBytes();
   }
 
-  private <T> T reading(String doing, Function<Txn<ByteBuffer>, T> work) {
+  private <T> T withReadTransaction(String activity, Function<Txn<ByteBuffer>, T> work) {
     return whileOpen(
-        doing,
+        activity,
         () -> {
           Txn<ByteBuffer> transaction = tables.borrowReader();
           try {
@@ -174,14 +174,14 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public Optional<StoredRecord> read(RecordKey key) {
-    return reading(
+    return withReadTransaction(
         "reading a record",
         transaction -> fits(key) ? tables.read(transaction, RowKey.of(key)) : Optional.empty());
   }
 
   @Override
   public Optional<RecordHeader> readHeader(RecordKey key) {
-    return reading(
+    return withReadTransaction(
         "reading a header",
         transaction ->
             fits(key) ? tables.readHeader(transaction, RowKey.of(key)) : Optional.empty());
@@ -189,7 +189,7 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
-    reading(
+    withReadTransaction(
         "reading a map",
         transaction -> {
           new LmdbMapScan(tables).run(transaction, map, after, visitor);
@@ -209,7 +209,7 @@ public final class LmdbRecordStore implements CopyableStore {
             if (batch.changes() > 0) {
               batch.forEachChange((key, row) -> tables.put(transaction, key, row));
               transaction.commit();
-              committed = tables.env().info().lastTransactionId;
+              lastTransactionId = tables.env().info().lastTransactionId;
             }
             return results;
           }
@@ -218,7 +218,7 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public long commitPosition() {
-    return committed;
+    return lastTransactionId;
   }
 
   private MergeResult merge(Merge merge, MergeBatch<RowKey> batch) {
@@ -239,20 +239,25 @@ public final class LmdbRecordStore implements CopyableStore {
   @Override
   public void forget(List<PositionRange> ranges) {
     for (PositionRange range : ranges) {
-      while (!whileWritable("deleting a range", () -> tables.remove(range, PURGED_AT_ONCE))) {
+      while (!whileWritable(
+          "deleting a range", () -> tables.remove(range, MAX_ROWS_PER_PURGE_STEP))) {
         // The write lock is released between two transactions, so other writes can run.
       }
     }
   }
 
-  /** Purges all rows. If one is damaged, throws for it only after all others were checked. */
+  /**
+   * Runs GC over all rows. A damaged row causes an exception only after all other rows were
+   * checked.
+   */
   @Override
   public void purge() {
-    LmdbSweep all = new LmdbSweep(tables);
-    while (!whileWritable("purging", () -> all.run(PURGED_AT_ONCE, clock.cutoff()))) {
+    LmdbSweep fullSweep = new LmdbSweep(tables);
+    while (!whileWritable(
+        "purging", () -> fullSweep.run(MAX_ROWS_PER_PURGE_STEP, clock.cutoff()))) {
       // The write lock is released between two transactions, so other writes can run.
     }
-    whileWritable("purging", () -> sweep.add(all))
+    whileWritable("purging", () -> sweep.add(fullSweep))
         .ifPresent(damage -> {
           throw damage;
         });
@@ -312,12 +317,13 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public SpaceUse spaceUse() {
-    return new SpaceUse(reading("counting free pages", tables.freePages()::reusableBytes), 0);
+    return new SpaceUse(
+        withReadTransaction("counting free pages", tables.freePages()::reusableBytes), 0);
   }
 
   @Override
   public long copyBytes() {
-    return reading("counting used pages", tables.freePages()::usedBytes);
+    return withReadTransaction("counting used pages", tables.freePages()::usedBytes);
   }
 
   /**
@@ -336,7 +342,7 @@ public final class LmdbRecordStore implements CopyableStore {
   @Override
   public void checkBackground() {
     if (!isReadOnlyReported.getAndSet(true)) {
-      StoreDirectory.checkWritable(open.whyReadOnly());
+      StoreDirectory.checkWritable(database.whyReadOnly());
     }
     clock.saveRegularly();
     StoreException fault =
@@ -364,9 +370,9 @@ public final class LmdbRecordStore implements CopyableStore {
 
   @Override
   public void close() {
-    OPEN.values().remove(this);
+    OPEN_STORES.values().remove(this);
     sweeper.close();
-    gate.close(open::close);
+    gate.close(database::close);
   }
 
   /**
@@ -375,9 +381,9 @@ public final class LmdbRecordStore implements CopyableStore {
    */
   private void raiseFormatFor(List<Merge> merges) {
     if (!isFormatRaised
-        && !open.directory().isFresh()
+        && !database.directory().isFresh()
         && merges.stream().map(Merge::incoming).anyMatch(RowCodec::needsFormatTwo)) {
-      open.directory().confirm();
+      database.directory().confirm();
       isFormatRaised = true;
     }
   }

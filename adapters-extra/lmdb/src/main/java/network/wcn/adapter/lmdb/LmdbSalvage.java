@@ -23,9 +23,9 @@ import network.wcn.wire.stored.RowTable;
 /**
  * Reads everything that is intact in a damaged LMDB file.
  *
- * <p>This walks the trees, and keeps each row that matches its checksum. If rows are missing then,
- * a damaged branch may have cut off their leaves. Those are found by scanning for pages that were
- * neither visited nor are free. Free pages contain old rows, which must not come back.
+ * <p>This walks the trees, and keeps each row that matches its checksum. If some rows are still
+ * missing, a damaged branch may have cut off their leaves. Those are found by scanning for pages
+ * that were neither visited nor are free. Free pages contain old rows, which must not come back.
  */
 final class LmdbSalvage {
   private static final int ROW_COUNT_AT = 32;
@@ -37,7 +37,7 @@ final class LmdbSalvage {
   private final MetaPage meta;
   private final SalvageSink sink;
   private final BitSet visited = new BitSet();
-  private int tables;
+  private int tableCount;
   private long expectedRows;
   private long foundRows;
   private boolean isTreeIntact = true;
@@ -63,7 +63,7 @@ final class LmdbSalvage {
 
   private void readAll() {
     walk(meta.tables(), this::readTables);
-    if (!isTreeIntact || foundRows != expectedRows || tables < RowTable.values().length) {
+    if (!isTreeIntact || foundRows != expectedRows || tableCount < RowTable.values().length) {
       readOrphans();
     }
     if (foundRows < expectedRows) {
@@ -77,15 +77,16 @@ final class LmdbSalvage {
     isTreeIntact &= isWhole;
   }
 
-  private void readTables(int number) {
-    visited.clear(number); // A damaged root may point to a page of rows.
-    isTreeIntact &= !meta.isFree(number);
-    TreePage leaf = new TreePage(file.page(number), true, false);
+  private void readTables(int pageNumber) {
+    visited.clear(pageNumber); // A damaged root may point to a page of rows.
+    isTreeIntact &= !meta.isFree(pageNumber);
+    TreePage leaf =
+        new TreePage(file.page(pageNumber), /* isLeaf= */ true, /* areKeysNumbers= */ false);
     for (int i = 0; i < leaf.count(); i++) {
       String name = new String(leaf.key(i), StandardCharsets.US_ASCII);
-      boolean hasChecksums = LmdbTable.content(name, true).isPresent();
-      if (hasChecksums || LmdbTable.content(name, false).isPresent()) {
-        tables++;
+      boolean hasChecksums = LmdbTable.content(name, /* hasChecksums= */ true).isPresent();
+      if (hasChecksums || LmdbTable.content(name, /* hasChecksums= */ false).isPresent()) {
+        tableCount++;
         expectedRows += PageFile.longAt(leaf.value(i), ROW_COUNT_AT);
         walk(leaf.value(i), page -> readRows(page, hasChecksums, !meta.isFree(page)));
       }
@@ -93,18 +94,19 @@ final class LmdbSalvage {
   }
 
   private void readOrphans() {
-    int page = 2;
+    int page = PageFile.META_PAGE_COUNT;
     while (page < file.count()) {
       boolean isFree = meta.isFree(page);
       if (!isFree && !visited.get(page) && file.kind(page) == DataFileCheck.LEAF) {
-        readRows(page, true, meta.isFreeListIntact());
+        readRows(page, /* hasChecksums= */ true, meta.isFreeListIntact());
       }
       page += isFree || !meta.isFreeListIntact() ? 1 : file.span(page);
     }
   }
 
-  private void readRows(int number, boolean hasChecksums, boolean isCurrent) {
-    TreePage leaf = new TreePage(file.page(number), true, false);
+  private void readRows(int pageNumber, boolean hasChecksums, boolean isCurrent) {
+    TreePage leaf =
+        new TreePage(file.page(pageNumber), /* isLeaf= */ true, /* areKeysNumbers= */ false);
     isTreeIntact &= isCurrent;
     // With a damaged count, the page's unused slots may point to rows that were removed.
     boolean isTrusted = isCurrent && isFilled(leaf);
@@ -136,7 +138,7 @@ final class LmdbSalvage {
       name = key.decode();
       row = LongKeys.row(key.content(), value);
     } catch (IndexOutOfBoundsException | IllegalArgumentException | MalformedMessageException _) {
-      return Optional.empty(); // It is reported as missing from the count of rows.
+      return Optional.empty(); // readAll() reports it as a lost record with an unknown key.
     }
     if (!seen.add(name)) {
       return Optional.empty();

@@ -41,14 +41,14 @@ final class LmdbTables implements AutoCloseable {
   private static final int ENOMEM = 12;
   private static final long MIN_SPARE_BYTES = 256L << 20;
 
-  /** A key that no record has, because their keys begin with a position of eight bytes. */
-  private static final byte[] PROBE = {0};
+  /** A key that no record has, because record keys begin with an 8-byte hash position. */
+  private static final byte[] PROBE_KEY = {0};
 
   private final Env<ByteBuffer> env;
   private final Map<RowTable, Dbi<ByteBuffer>> tables = new EnumMap<>(RowTable.class);
-  private final List<LmdbTable> inOrder = new ArrayList<>();
-  private final Queue<Txn<ByteBuffer>> idle = new ConcurrentLinkedQueue<>();
-  private final ThreadLocal<ByteBuffer> keys =
+  private final List<LmdbTable> tablesInExportOrder = new ArrayList<>();
+  private final Queue<Txn<ByteBuffer>> idleReaders = new ConcurrentLinkedQueue<>();
+  private final ThreadLocal<ByteBuffer> keyBuffers =
       ThreadLocal.withInitial(() -> ByteBuffer.allocateDirect(MAX_KEY_BYTES));
 
   private final FreePages freePages = new FreePages(this);
@@ -57,8 +57,8 @@ final class LmdbTables implements AutoCloseable {
     this.env = env;
     try {
       for (RowTable content : RowTable.values()) {
-        open(content, true, flags);
-        open(content, false);
+        open(content, /* hasChecksums= */ true, flags);
+        open(content, /* hasChecksums= */ false);
       }
       // The first read registers in LMDB's reader table, and fails if a process with the
       // same PID in another container is registered. Fail now, not while a client waits.
@@ -72,10 +72,10 @@ final class LmdbTables implements AutoCloseable {
   /** Opens a table if it exists, or creates it if {@code flags} has {@code MDB_CREATE}. */
   private void open(RowTable content, boolean hasChecksums, DbiFlags... flags) {
     byte[] name = LmdbTable.name(content, hasChecksums).getBytes(StandardCharsets.US_ASCII);
-    if (flags.length > 0
-        || env.getDbiNames().stream().anyMatch(each -> Arrays.equals(each, name))) {
+    boolean mayCreate = flags.length > 0;
+    if (mayCreate || env.getDbiNames().stream().anyMatch(each -> Arrays.equals(each, name))) {
       Dbi<ByteBuffer> rows = env.openDbi(name, flags);
-      inOrder.add(new LmdbTable(content, hasChecksums, rows));
+      tablesInExportOrder.add(new LmdbTable(content, hasChecksums, rows));
       if (hasChecksums) {
         tables.put(content, rows);
       }
@@ -102,11 +102,12 @@ final class LmdbTables implements AutoCloseable {
   }
 
   private static Env<ByteBuffer> environment(
-      Path directory, LmdbSettings settings, EnvFlags... more) {
+      Path directory, LmdbSettings settings, EnvFlags... extraFlags) {
     Set<EnvFlags> flags = EnumSet.of(EnvFlags.MDB_NOTLS, EnvFlags.MDB_NORDAHEAD);
-    flags.addAll(Arrays.asList(more));
+    flags.addAll(Arrays.asList(extraFlags));
     long fileBytes = directory.resolve("data.mdb").toFile().length();
-    // Some kernels for ARM give a process only 512 GiB of addresses, and "ulimit -v" may give less.
+    // Retry with a smaller memory map if the address space is too small. Some ARM kernels give a
+    // process only 512 GiB, and "ulimit -v" may allow less.
     for (long spareBytes = settings.mapBytes(); ; spareBytes /= 4) {
       try {
         return Env.create()
@@ -145,38 +146,38 @@ final class LmdbTables implements AutoCloseable {
 
   /** Returns all tables in the order of an export. */
   List<LmdbTable> inOrder() {
-    return inOrder;
+    return tablesInExportOrder;
   }
 
   List<LmdbTable> legacyTables() {
-    return inOrder.stream().filter(table -> !table.hasChecksums()).toList();
+    return tablesInExportOrder.stream().filter(table -> !table.hasChecksums()).toList();
   }
 
   void drop(Txn<ByteBuffer> transaction, LmdbTable table) {
-    table.rows().drop(transaction, true);
-    inOrder.remove(table);
+    table.rows().drop(transaction, /* delete= */ true);
+    tablesInExportOrder.remove(table);
   }
 
   /** Borrows a read transaction from the pool; {@link #returnReader} must follow. */
   Txn<ByteBuffer> borrowReader() {
-    Txn<ByteBuffer> kept = idle.poll();
-    if (kept == null) {
+    Txn<ByteBuffer> pooled = idleReaders.poll();
+    if (pooled == null) {
       return env.txnRead();
     }
-    kept.renew();
-    return kept;
+    pooled.renew();
+    return pooled;
   }
 
   void returnReader(Txn<ByteBuffer> transaction) {
     transaction.reset();
-    idle.add(transaction);
+    idleReaders.add(transaction);
   }
 
   /**
    * Returns this thread's direct buffer, filled with the LMDB key of the row key {@code content}.
    */
   ByteBuffer key(byte[] content) {
-    return keys.get().clear().put(LongKeys.shorten(content)).flip();
+    return keyBuffers.get().clear().put(LongKeys.shorten(content)).flip();
   }
 
   Optional<StoredRecord> read(Txn<ByteBuffer> transaction, RowKey key) {
@@ -242,8 +243,8 @@ final class LmdbTables implements AutoCloseable {
   boolean probe() {
     try (Txn<ByteBuffer> transaction = env.txnWrite()) {
       Dbi<ByteBuffer> table = table(RowTable.RECORDS);
-      table.put(transaction, key(PROBE), ByteBuffer.allocateDirect(1));
-      boolean wasThere = table.delete(transaction, key(PROBE));
+      table.put(transaction, key(PROBE_KEY), ByteBuffer.allocateDirect(1));
+      boolean wasThere = table.delete(transaction, key(PROBE_KEY));
       transaction.commit();
       return wasThere;
     }
@@ -252,7 +253,7 @@ final class LmdbTables implements AutoCloseable {
   /** Frees all native memory; no call may be running. */
   @Override
   public void close() {
-    idle.forEach(Txn::close);
+    idleReaders.forEach(Txn::close);
     env.close();
   }
 }

@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
  * @see TreePage
  */
 final class PageFile {
+  /** The number of meta pages at the start of the file. */
+  static final int META_PAGE_COUNT = 2;
+
   private static final int MIN_PAGE_BYTES = 4 << 10;
   private static final int MAX_PAGE_BYTES = 64 << 10;
   private static final int MAX_VALUE_BYTES = 128 << 20;
@@ -48,7 +51,7 @@ final class PageFile {
     return read(Objects.checkIndex(number, (long) count()) * pageBytes, pageBytes);
   }
 
-  /** Returns 0 for a page that is unreadable or does not have its own number. */
+  /** Returns a page's kind, or 0 if it is unreadable or its header has the wrong page number. */
   int kind(long number) {
     try {
       MemorySegment page = page(number);
@@ -78,7 +81,7 @@ final class PageFile {
   /**
    * Visits the leaves of a tree that can be reached.
    *
-   * @param tree begins with the description of the tree
+   * @param tree the tree's descriptor
    * @param visited pages to skip; those that are visited are added
    * @return whether every page could be read
    */
@@ -89,14 +92,14 @@ final class PageFile {
 
   private boolean walk(long number, BitSet visited, IntConsumer leaves) {
     try {
-      TreePage page = new TreePage(page(number), false, false);
-      if (number < 2 || visited.get((int) number)) {
+      TreePage page = new TreePage(page(number), /* isLeaf= */ false, /* areKeysNumbers= */ false);
+      if (number < META_PAGE_COUNT || visited.get((int) number)) {
         return false;
       }
       visited.set((int) number);
       int kind = kind(number);
       if (kind != DataFileCheck.BRANCH) {
-        leaves.accept((int) number); // Only its header may be damaged.
+        leaves.accept((int) number); // It may be a leaf with a damaged header.
         return kind == DataFileCheck.LEAF;
       }
       boolean isWhole = true;

@@ -29,7 +29,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.wire.handshake.FrameHeader;
 
 /**
- * Accepts connections at one port of a {@link MemoryNetwork}, and counts the calls that run.
+ * Accepts connections at one port of a {@link MemoryNetwork}, and counts the calls in flight.
  *
  * <p>A server is first serving, then draining (no new connections or calls), then closed.
  */
@@ -43,7 +43,7 @@ final class MemoryServer implements RpcServer {
   private final Map<Api, RpcService> services = new HashMap<>();
   private final Map<PeerClass, PeerBudget> budgets = new EnumMap<>(PeerClass.class);
   private final Metrics.Counter callsDropped;
-  private final AtomicInteger running = new AtomicInteger();
+  private final AtomicInteger callsInFlight = new AtomicInteger();
   private final CountDownLatch drained = new CountDownLatch(1);
   private final int port;
   private volatile boolean isDraining;
@@ -88,7 +88,7 @@ final class MemoryServer implements RpcServer {
     if (isDraining) {
       throw new LinkException(LinkException.Kind.CONNECT, "the server is shutting down");
     }
-    require(limits.admit(ADDRESS));
+    requireAdmitted(limits.admit(ADDRESS));
     limits.opened(ADDRESS);
     try {
       MemoryConnection connection = admit(link);
@@ -113,7 +113,7 @@ final class MemoryServer implements RpcServer {
           throw new LinkException(
               LinkException.Kind.REJECTED, "the server rejects us with the reason " + reason);
       case Admission.Accepted(PeerClass peerClass, Optional<CallHandler> handler) -> {
-        require(limits.identified(ADDRESS, peerClass));
+        requireAdmitted(limits.identified(ADDRESS, peerClass));
         yield new MemoryConnection(
             link,
             this,
@@ -124,7 +124,7 @@ final class MemoryServer implements RpcServer {
     };
   }
 
-  private void require(ConnectionLimits.Verdict verdict) {
+  private void requireAdmitted(ConnectionLimits.Verdict verdict) {
     if (verdict != ConnectionLimits.Verdict.ADMITTED) {
       transport.metrics.connectionDropped(verdict.metricReason(), settings.name());
       throw new LinkException(
@@ -144,23 +144,23 @@ final class MemoryServer implements RpcServer {
    */
   boolean tryBegin(SharedAccount account) {
     // Count first, so that drain() either waits for this call or causes its rejection.
-    running.incrementAndGet();
+    callsInFlight.incrementAndGet();
     if (!isDraining && account.tryTake(1)) {
       return true;
     }
     callsDropped.increment();
-    leave();
+    decrementCallsInFlight();
     return false;
   }
 
   /** Releases a call that {@link #tryBegin} has counted. */
   void end(SharedAccount account) {
     account.release(1);
-    leave();
+    decrementCallsInFlight();
   }
 
-  private void leave() {
-    if (running.decrementAndGet() == 0 && isDraining) {
+  private void decrementCallsInFlight() {
+    if (callsInFlight.decrementAndGet() == 0 && isDraining) {
       drained.countDown();
     }
   }
@@ -174,7 +174,7 @@ final class MemoryServer implements RpcServer {
   public boolean drain(Deadline deadline) {
     isDraining = true;
     try {
-      return running.get() == 0
+      return callsInFlight.get() == 0
           || drained.await(
               deadline.remainingNanos(transport.settings.ticker()), TimeUnit.NANOSECONDS);
     } catch (InterruptedException _) {

@@ -64,7 +64,7 @@ public final class MemoryTransport implements RpcTransport {
     return settings.ticker().nanos();
   }
 
-  /** Runs {@code task} after a while, unless the transport is closed before. */
+  /** Runs {@code task} after a delay, unless the transport is closed first. */
   void schedule(Runnable task, long delayNanos) {
     try {
       Future<?> _ = timer.schedule(FatalErrors.reporting(task), delayNanos, TimeUnit.NANOSECONDS);

@@ -21,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * Decides whether a voter may start Raft with its directory, and prepares the directory for it.
  *
  * <p>Raft is safe only if a voter never loses what it has stored, and never mixes the logs of two
- * bootstraps. So the directory is checked against the status of the other voters first:
+ * different Raft groups (each bootstrap creates a new group). So the directory is checked against
+ * the status of the other voters first:
  *
  * <pre>
  * the directory is                the voter
@@ -62,8 +63,8 @@ final class Admission {
   }
 
   /**
-   * Takes one step, given the other voters' status. Raft may start if the result's phase is {@code
-   * RUNNING}.
+   * Checks the directory against the other voters' status, and repairs or resets it if needed. Raft
+   * may start if the result's phase is {@code RUNNING}.
    */
   Standing decide(List<VoterHealth> others) throws IOException {
     Optional<VoterStatus> majority = VoterHealth.majorityStatus(others);
@@ -85,11 +86,11 @@ final class Admission {
     long committed = committedByThisVoter(others);
     directory.progress().update(reached -> reached.atLeast(0, committed));
     Optional<String> loss = storedLog.get().dataLoss(directory.progress().reached());
-    Optional<String> flaw = storedLog.get().recoverableDamage();
-    if (loss.isPresent() || (flaw.isPresent() && majority.isPresent())) {
-      return join(majority, loss.or(() -> flaw));
+    Optional<String> recoverableDamage = storedLog.get().recoverableDamage();
+    if (loss.isPresent() || (recoverableDamage.isPresent() && majority.isPresent())) {
+      return join(majority, loss.or(() -> recoverableDamage));
     }
-    flaw.ifPresent(description ->
+    recoverableDamage.ifPresent(description ->
         log.atWarn()
             .addKeyValue("found", description)
             .log("The voter's directory was repaired; no applied entry was lost"));

@@ -46,7 +46,7 @@ final class GroupClient implements AutoCloseable {
       new Backoff(Duration.ofMillis(25), Duration.ofMillis(250));
   private static final int MAX_NONCE_CONFLICTS = 100;
 
-  private final List<VoterAddress> configured;
+  private final List<VoterAddress> configuredVoters;
   private final Duration timeout;
   private final Metrics.Counter failures;
   private final Ticker ticker = Ticker.system();
@@ -60,7 +60,7 @@ final class GroupClient implements AutoCloseable {
     if (voters.isEmpty()) {
       throw new IllegalArgumentException("a group needs at least 1 voter, got none");
     }
-    this.configured = List.copyOf(voters);
+    this.configuredVoters = List.copyOf(voters);
     this.timeout = timeout;
     this.failures = metrics.counter("wcn_raft_client_failures_total");
     useMembers(List.of());
@@ -78,7 +78,7 @@ final class GroupClient implements AutoCloseable {
     Map<VoterAddress, VoterLink> newLinks = new LinkedHashMap<>();
     // Sorted, so that a new leader does not change the order.
     Stream.concat(
-            configured.stream(),
+            configuredVoters.stream(),
             members.stream().sorted(Comparator.comparing(VoterAddress::toString)))
         .distinct()
         .forEach(voter ->
@@ -157,7 +157,10 @@ final class GroupClient implements AutoCloseable {
     for (int conflicts = 0; conflicts < MAX_NONCE_CONFLICTS; conflicts++) {
       Reply.State state;
       try {
-        state = read(network, new Request.Read(signer.account(), false, Optional.empty()));
+        state =
+            read(
+                network,
+                new Request.Read(signer.account(), /* withLedger= */ false, Optional.empty()));
       } catch (ChainException e) {
         throw CallNotSentException.before(e);
       }
@@ -173,17 +176,20 @@ final class GroupClient implements AutoCloseable {
   }
 
   /**
-   * Submits the calls that {@code next} derives from the view. View and nonce are read together, so
-   * a call is not applied if the account has made another one since.
+   * Submits the calls that {@code nextCall} derives from the view. View and nonce are read
+   * together, so a call is not applied if the account has made another one since.
    */
   void submitUntilDone(
       OperatorId network,
       AccountSigner signer,
-      Function<ContractView, Optional<ContractCall>> next) {
+      Function<ContractView, Optional<ContractCall>> nextCall) {
     for (int conflicts = 0; conflicts < MAX_NONCE_CONFLICTS; ) {
-      Reply.State state = read(network, new Request.Read(signer.account(), true, Optional.empty()));
+      Reply.State state =
+          read(
+              network,
+              new Request.Read(signer.account(), /* withLedger= */ true, Optional.empty()));
       Optional<ContractCall> call =
-          next.apply(
+          nextCall.apply(
               state
                   .ledger()
                   .orElseThrow(() ->

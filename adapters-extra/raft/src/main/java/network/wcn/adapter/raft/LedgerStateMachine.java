@@ -38,7 +38,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Lets Ratis apply its log to a {@link GroupState}, and write and load snapshots of it. */
+/**
+ * A voter's replicated state machine. Apache Ratis, the Raft library, calls it to apply committed
+ * log entries to the {@link GroupState}, and to write and load snapshots.
+ *
+ * <p>Each change is published as an immutable {@link Applied}, so readers need no lock.
+ */
 final class LedgerStateMachine extends BaseStateMachine {
   private static final Logger log = LoggerFactory.getLogger(LedgerStateMachine.class);
 
@@ -54,7 +59,7 @@ final class LedgerStateMachine extends BaseStateMachine {
     this.progress = progress;
   }
 
-  /** An entry of the log: a command, and the second at which a voter received it. */
+  /** An entry of the log: a command, and the Unix time in seconds at which a voter received it. */
   record Entry(long receivedAt, SignedCommand signed) {
     void write(PostcardWriter out) {
       out.u64(receivedAt);
@@ -182,29 +187,31 @@ final class LedgerStateMachine extends BaseStateMachine {
 
   @Override
   public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-    LogEntryProto logged = transaction.getLogEntry();
-    GroupState.Step step = step(applied.state(), logged);
-    recordProgress(reached -> reached.atLeast(logged.getTerm(), logged.getIndex()));
+    LogEntryProto logEntry = transaction.getLogEntry();
+    GroupState.Step step = step(applied.state(), logEntry);
+    recordProgress(reached -> reached.atLeast(logEntry.getTerm(), logEntry.getIndex()));
     if (step.next().isPresent()) {
       publish(
           step.next(), Stream.concat(applied.events().stream(), step.event().stream()).toList());
     }
-    updateLastAppliedTermIndex(logged.getTerm(), logged.getIndex());
+    updateLastAppliedTermIndex(logEntry.getTerm(), logEntry.getIndex());
     return CompletableFuture.completedFuture(
         RatisSetup.message(out -> GroupCodec.put(out, step.outcome())));
   }
 
   /** Returns the state after a log entry of any kind. Only commands change it. */
-  static Optional<GroupState> after(Optional<GroupState> state, LogEntryProto logged) {
-    return logged.hasStateMachineLogEntry() ? step(state, logged).next().or(() -> state) : state;
+  static Optional<GroupState> after(Optional<GroupState> state, LogEntryProto logEntry) {
+    return logEntry.hasStateMachineLogEntry()
+        ? step(state, logEntry).next().or(() -> state)
+        : state;
   }
 
-  private static GroupState.Step step(Optional<GroupState> state, LogEntryProto logged) {
+  private static GroupState.Step step(Optional<GroupState> state, LogEntryProto logEntry) {
     // An entry that this release cannot read stops the voter. Skipping it would make
     // the voters' states diverge.
     Entry entry =
         LedgerCodec.decode(
-            Bytes.wrap(logged.getStateMachineLogEntry().getLogData().toByteArray()), Entry::read);
+            Bytes.wrap(logEntry.getStateMachineLogEntry().getLogData().toByteArray()), Entry::read);
     return entry.signed().applyTo(state, entry.receivedAt());
   }
 

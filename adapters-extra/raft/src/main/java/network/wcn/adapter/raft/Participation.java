@@ -17,8 +17,8 @@ import org.slf4j.event.Level;
 
 /**
  * Manages a voter's participation in the Raft group. It runs a {@link Replica} while {@link
- * Admission} allows that. Otherwise it reports the reason, and the view that the directory holds.
- * One thread changes the state; any thread may read it.
+ * Admission} allows that. Otherwise it reports why not (its {@link Standing}), and the newest view
+ * stored in the voter's directory. One thread changes the state; any thread may read it.
  */
 final class Participation implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Participation.class);
@@ -189,7 +189,7 @@ final class Participation implements AutoCloseable {
   VoterStatus status(boolean hasQuorum) {
     Optional<Replica> running = replica;
     Optional<GroupState> applied = running.flatMap(each -> each.applied().state());
-    // Without a majority, Ratis may not have applied yet what the directory holds.
+    // Without a majority, Ratis may not have replayed the stored log yet.
     Optional<GroupState> state = hasQuorum ? applied : applied.or(admission::state);
     Optional<ViewBackup> view =
         state.map(ViewBackup::of).or(() -> storedView.filter(_ -> !hasQuorum));

@@ -70,13 +70,14 @@ final class RatisSetup {
    * that is out of memory.
    */
   private static synchronized void keepFromExiting() {
-    Thread.UncaughtExceptionHandler ours = Thread.getDefaultUncaughtExceptionHandler();
+    Thread.UncaughtExceptionHandler previousHandler = Thread.getDefaultUncaughtExceptionHandler();
     ExitUtils.disableSystemExit();
-    Thread.setDefaultUncaughtExceptionHandler(ours);
+    Thread.setDefaultUncaughtExceptionHandler(previousHandler);
   }
 
   /**
-   * Returns a server that is not started yet. Ratis rejects every message from another bootstrap.
+   * Returns a server that is not started yet. Ratis rejects every message from a group with another
+   * bootstrap ID.
    */
   RaftServer server(VoterDirectory directory, LedgerStateMachine machine) throws IOException {
     // Other than at bootstrap, a voter learns the members from its log or the leader.
@@ -123,7 +124,7 @@ final class RatisSetup {
     // An older snapshot can replace a damaged one only if the later entries are kept.
     RaftServerConfigKeys.Log.setPurgePreservationLogNum(
         properties, KEPT_SNAPSHOTS * ENTRIES_PER_SNAPSHOT);
-    // Cuts off a torn entry. StoredLog has checked before that the voter can do without it.
+    // Cuts off a torn entry. StoredLog has already checked that dropping the entry is safe.
     RaftServerConfigKeys.Log.setCorruptionPolicy(
         properties, RaftServerConfigKeys.Log.CorruptionPolicy.WARN_AND_RETURN);
     // By default a one-minute pause, such as a suspended machine, closes the server.
@@ -132,14 +133,14 @@ final class RatisSetup {
   }
 
   /**
-   * Returns a client that looks for the leader among {@code members}, from the first on, and gives
-   * up soon.
+   * Returns a client that looks for the leader among {@code members}, starting with the first, and
+   * gives up after a few retries.
    */
-  RaftClient client(UUID bootstrap, List<VoterAddress> members, Duration requestTimeout) {
+  RaftClient client(UUID bootstrapId, List<VoterAddress> members, Duration requestTimeout) {
     RaftProperties properties = new RaftProperties();
     RaftClientConfigKeys.Rpc.setRequestTimeout(properties, millis(requestTimeout.toMillis()));
     return RaftClient.newBuilder()
-        .setRaftGroup(group(bootstrap, members))
+        .setRaftGroup(group(bootstrapId, members))
         .setLeaderId(members.isEmpty() ? null : peer(members.getFirst()).getId())
         .setProperties(properties)
         .setParameters(parameters)
@@ -148,8 +149,8 @@ final class RatisSetup {
         .build();
   }
 
-  private static RaftGroup group(UUID bootstrap, List<VoterAddress> members) {
-    return RaftGroup.valueOf(RaftGroupId.valueOf(bootstrap), peers(members));
+  private static RaftGroup group(UUID bootstrapId, List<VoterAddress> members) {
+    return RaftGroup.valueOf(RaftGroupId.valueOf(bootstrapId), peers(members));
   }
 
   static List<RaftPeer> peers(List<VoterAddress> voters) {
@@ -170,6 +171,7 @@ final class RatisSetup {
 
   private static VoterAddress voter(RaftPeer peer) {
     URI url = URI.create("//" + peer.getAddress());
+    // Ratis knows a voter by its peer port, which is one above the port in its address.
     return new VoterAddress(
         PeerId.parse(peer.getId().toString()), url.getHost(), url.getPort() - 1);
   }

@@ -36,18 +36,24 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One voter's running copy of the replicated log. */
+/**
+ * One voter's Raft server, which wraps Apache Ratis. It appends commands, forwarding them to the
+ * leader if necessary, and confirms with a majority that reads are up to date.
+ */
 final class Replica implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Replica.class);
   private static final Duration QUORUM_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration MAX_SILENCE = Duration.ofSeconds(10);
+  private static final Duration MAX_FOLLOWER_SILENCE = Duration.ofSeconds(10);
 
   private final RatisSetup setup;
   private final RaftServer server;
   private final RaftGroupId group;
+
+  /** Ratis's term for a server's membership in one Raft group. */
   private final RaftServer.Division division;
-  private final LedgerStateMachine machine;
+
+  private final LedgerStateMachine stateMachine;
   private final ClientId clientId = ClientId.randomId();
   private final AtomicLong callCount = new AtomicLong();
 
@@ -57,22 +63,23 @@ final class Replica implements AutoCloseable {
   @GuardedBy("this")
   private List<VoterAddress> forwarderMembers = List.of();
 
-  private Replica(RatisSetup setup, RaftServer server, UUID bootstrap, LedgerStateMachine machine)
+  private Replica(
+      RatisSetup setup, RaftServer server, UUID bootstrapId, LedgerStateMachine stateMachine)
       throws IOException {
     this.setup = setup;
     this.server = server;
-    this.group = RaftGroupId.valueOf(bootstrap);
+    this.group = RaftGroupId.valueOf(bootstrapId);
     this.division = server.getDivision(group);
-    this.machine = machine;
+    this.stateMachine = stateMachine;
   }
 
   /** Starts Ratis in a directory that has a bootstrap ID. */
   static Replica start(RatisSetup setup, VoterDirectory directory) throws IOException {
-    LedgerStateMachine machine = new LedgerStateMachine(directory.progress());
-    RaftServer server = setup.server(directory, machine);
+    LedgerStateMachine stateMachine = new LedgerStateMachine(directory.progress());
+    RaftServer server = setup.server(directory, stateMachine);
     try {
       server.start();
-      return new Replica(setup, server, directory.bootstrap().orElseThrow(), machine);
+      return new Replica(setup, server, directory.bootstrap().orElseThrow(), stateMachine);
     } catch (IOException | RuntimeException e) {
       server.close();
       throw e;
@@ -80,7 +87,7 @@ final class Replica implements AutoCloseable {
   }
 
   LedgerStateMachine.Applied applied() {
-    return machine.applied();
+    return stateMachine.applied();
   }
 
   /**
@@ -88,7 +95,7 @@ final class Replica implements AutoCloseable {
    * leader may have acknowledged the last ones, and died before it told this voter.
    */
   Optional<GroupState> newestState() {
-    long index = machine.getLastAppliedTermIndex().getIndex();
+    long index = stateMachine.getLastAppliedTermIndex().getIndex();
     Optional<GroupState> state = applied().state();
     try {
       for (LogEntryProto entry; (entry = division.getRaftLog().get(++index)) != null; ) {
@@ -198,7 +205,7 @@ final class Replica implements AutoCloseable {
   /** Returns how many followers have not replied to the leader recently; 0 on a follower. */
   long silentFollowerCount() {
     return followers().stream()
-        .filter(follower -> follower.getLastRpcElapsedTimeMs() > MAX_SILENCE.toMillis())
+        .filter(follower -> follower.getLastRpcElapsedTimeMs() > MAX_FOLLOWER_SILENCE.toMillis())
         .count();
   }
 
@@ -218,7 +225,9 @@ final class Replica implements AutoCloseable {
   void reconnect() {
     for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
       if (!peer.getId().equals(server.getId())) {
-        server.getServerRpc().handleException(peer.getId(), new IOException("no majority"), true);
+        server
+            .getServerRpc()
+            .handleException(peer.getId(), new IOException("no majority"), /* reconnect= */ true);
       }
     }
   }
@@ -269,9 +278,11 @@ final class Replica implements AutoCloseable {
     return division.getInfo().isLeader();
   }
 
-  /** Returns whether Ratis has stopped by itself: after a fault of the disk, or a removal. */
+  /**
+   * Returns whether Ratis has stopped by itself, because the disk failed or this voter was removed.
+   */
   boolean hasStopped() {
-    return machine.hasFailed() || division.getInfo().getLifeCycleState().isClosingOrClosed();
+    return stateMachine.hasFailed() || division.getInfo().getLifeCycleState().isClosingOrClosed();
   }
 
   long term() {

@@ -27,13 +27,16 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
 import org.apache.ratis.util.MD5FileUtil;
 
 /**
- * Reads the files of Ratis without starting it, to find their last position, any damage, and the
- * newest state that they hold. Only {@link #repair} changes the files.
+ * Inspects a voter's Raft log, snapshots and vote file before Ratis starts. Finds the last log
+ * position, the newest state, and any damage: a voter that has lost an acknowledged entry or a vote
+ * must not take part in Raft. Only {@link #repair} changes the files.
  */
 final class StoredLog {
   static final String VOTE_FILE = "current/raft-meta";
 
   private static final String MEMBERS_FILE = "current/raft-meta.conf";
+  private static final String SNAPSHOT_DIRECTORY = "sm";
+  private static final String LOG_DIRECTORY = "current";
 
   private final Path root;
 
@@ -44,7 +47,7 @@ final class StoredLog {
   private final List<Path> segments = new ArrayList<>();
   private final List<LogEntryProto> entries = new ArrayList<>();
   private Optional<Path> snapshot = Optional.empty();
-  private Optional<String> tornEnd = Optional.empty();
+  private Optional<String> tornTail = Optional.empty();
   private Optional<GroupState> state = Optional.empty();
   private LogProgress storedProgress = LogProgress.NONE;
 
@@ -74,20 +77,21 @@ final class StoredLog {
 
   /** Returns damage that may have lost nothing: a torn last entry, or a damaged snapshot. */
   Optional<String> recoverableDamage() {
-    return tornEnd.or(
+    return tornTail.or(
         () -> badSnapshots.stream().map(file -> file.getFileName() + " is damaged").findFirst());
   }
 
   /**
-   * Returns the data loss, if any, that forbids voting with these files. The voter is known to have
-   * {@code reached} that position.
+   * Returns the data loss, if any, that forbids voting with these files.
+   *
+   * @param reached the progress that the voter is known to have made earlier
    */
   Optional<String> dataLoss(LogProgress reached) {
     if (!losses.isEmpty()) {
       return Optional.of(losses.getFirst());
     }
-    if (tornEnd.isPresent() && reached.equals(LogProgress.NONE)) {
-      return tornEnd; // The entry may have been acknowledged.
+    if (tornTail.isPresent() && reached.equals(LogProgress.NONE)) {
+      return tornTail; // Without recorded progress, the entry may have been acknowledged.
     }
     LogProgress requiredProgress = reached;
     for (Path file : Stream.concat(badSnapshots.stream(), snapshot.stream()).toList()) {
@@ -112,7 +116,7 @@ final class StoredLog {
       Files.delete(file);
     }
     // One checksum file that cannot be read makes Ratis overlook all snapshots.
-    for (Path file : list("sm")) {
+    for (Path file : list(SNAPSHOT_DIRECTORY)) {
       if (isSnapshot(file) && storedMd5(file).isEmpty()) {
         var _ = MD5FileUtil.computeAndSaveMd5ForFile(file.toFile());
       }
@@ -126,19 +130,19 @@ final class StoredLog {
 
   private void readSnapshots() throws IOException {
     List<Path> oldestFirst =
-        list("sm").stream()
+        list(SNAPSHOT_DIRECTORY).stream()
             .filter(StoredLog::isSnapshot)
             .sorted(Comparator.comparingLong(file -> position(file).getIndex()))
             .toList();
     for (Path file : oldestFirst) {
       try {
-        Optional<GroupState> read = LedgerStateMachine.readSnapshot(file);
+        Optional<GroupState> snapshotState = LedgerStateMachine.readSnapshot(file);
         if (storedMd5(file)
             .filter(not(MD5FileUtil.computeMd5ForFile(file.toFile())::equals))
             .isPresent()) {
           throw new IOException(file + " is not the snapshot that was written");
         }
-        state = read;
+        state = snapshotState;
         snapshot = Optional.of(file);
       } catch (AccessDeniedException e) {
         throw e;
@@ -158,7 +162,7 @@ final class StoredLog {
 
   private void readSegments() throws IOException {
     List<LogSegmentPath> sortedSegments = new ArrayList<>();
-    for (Path file : list("current")) {
+    for (Path file : list(LOG_DIRECTORY)) {
       // Ratis deletes an empty open segment when it is asked about it.
       if (file.toFile().length() > 0 || !file.toString().contains("log_inprogress_")) {
         Optional.ofNullable(LogSegmentPath.matchLogSegment(file)).ifPresent(sortedSegments::add);
@@ -170,7 +174,7 @@ final class StoredLog {
       String name = String.valueOf(segment.getPath().getFileName());
       if (!read(segment)) {
         if (segment.equals(sortedSegments.getLast()) && name.contains("inprogress")) {
-          tornEnd = Optional.of(name + " ends with a torn entry");
+          tornTail = Optional.of(name + " ends with a torn entry");
         } else {
           losses.add(name + " is damaged or truncated");
         }
@@ -178,7 +182,10 @@ final class StoredLog {
     }
   }
 
-  /** Adds the entries of a segment up to the first bad one, and returns whether it is whole. */
+  /**
+   * Adds the entries of a segment up to the first bad one, and returns whether the segment is
+   * intact.
+   */
   private boolean read(LogSegmentPath segment) throws AccessDeniedException {
     try {
       int _ =
@@ -209,15 +216,15 @@ final class StoredLog {
   }
 
   private void replay() {
-    long next = snapshotIndex() + 1;
+    long nextIndex = snapshotIndex() + 1;
     for (LogEntryProto entry : entries) {
-      if (entry.getIndex() > next) {
-        losses.add("neither its log nor a snapshot holds entry " + next);
+      if (entry.getIndex() > nextIndex) {
+        losses.add("neither its log nor a snapshot holds entry " + nextIndex);
         return;
       }
-      if (entry.getIndex() == next) {
+      if (entry.getIndex() == nextIndex) {
         state = LedgerStateMachine.after(state, entry);
-        next++;
+        nextIndex++;
       }
     }
   }

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One of the processes that keep a network's view by Raft.
+ * A member of the Raft group that stores the cluster view of a network without a blockchain.
  *
  * <p>Once a second it checks its membership in the Raft group, and starts, stops or rejoins as
  * needed: see {@link Admission} and {@link Membership}.
@@ -133,7 +133,7 @@ public final class Voter implements AutoCloseable {
       voter.close();
       throw e;
     }
-    Thread.ofPlatform().daemon().name("raft-membership").start(voter::watch);
+    Thread.ofPlatform().daemon().name("raft-membership").start(voter::checkUntilClosed);
     return voter;
   }
 
@@ -184,16 +184,16 @@ public final class Voter implements AutoCloseable {
         || VoterAddress.peers(membersReportedByPeers).contains(peer);
   }
 
-  private void watch() {
+  private void checkUntilClosed() {
     Map<String, Class<?>> lastProblems = new HashMap<>();
     do {
-      if (replica().filter(Replica::hasStopped).isPresent() && closed.getCount() > 0) {
+      if (replica().filter(Replica::hasStopped).isPresent() && !isClosed()) {
         listener.onStopped();
         return;
       }
       try {
-        attempt(this::exportIfChanged, "The view cannot be exported", lastProblems);
-        attempt(
+        runAndLogFailure(this::exportIfChanged, "The view cannot be exported", lastProblems);
+        runAndLogFailure(
             this::checkMembership, "The members of the group cannot be changed now", lastProblems);
       } catch (Participation.CannotStartException e) {
         log.error("The voter cannot start", e);
@@ -211,7 +211,7 @@ public final class Voter implements AutoCloseable {
    * Runs a step, which the caller retries at the next check. Logs a failure unless it repeats the
    * previous one.
    */
-  private void attempt(Step step, String message, Map<String, Class<?>> lastProblems)
+  private void runAndLogFailure(Step step, String message, Map<String, Class<?>> lastProblems)
       throws Participation.CannotStartException {
     try {
       step.run();
@@ -219,7 +219,7 @@ public final class Voter implements AutoCloseable {
     } catch (Participation.CannotStartException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      if (lastProblems.put(message, e.getClass()) != e.getClass() && closed.getCount() > 0) {
+      if (lastProblems.put(message, e.getClass()) != e.getClass() && !isClosed()) {
         log.atWarn().setCause(e).log(message);
       }
     }
@@ -238,7 +238,7 @@ public final class Voter implements AutoCloseable {
     if (current.isEmpty()) {
       lastExport = Optional.empty();
       List<VoterHealth> others = askOthers();
-      if (closed.getCount() > 0) {
+      if (!isClosed()) {
         participation.tryToStart(others);
       }
       if (replica().isPresent()) {
@@ -278,7 +278,7 @@ public final class Voter implements AutoCloseable {
                 .toList());
     Optional<VoterStatus> majority = VoterHealth.majorityStatus(others);
     if (majority.isPresent()) {
-      requireListedAddress();
+      requireNotDuplicate();
       membersReportedByPeers = majority.get().members();
     }
     return others;
@@ -290,7 +290,7 @@ public final class Voter implements AutoCloseable {
    * again. This voter is a duplicate if a voter with its key replies at its listed address,
    * although no connection has arrived here.
    */
-  private void requireListedAddress() throws Participation.CannotStartException {
+  private void requireNotDuplicate() throws Participation.CannotStartException {
     long before = port.acceptedCount();
     VoterHealth listed = VoterProbe.ask(List.of(config.self()), OWN_ADDRESS_TIMEOUT).getFirst();
     if (listed.status().isPresent() && port.acceptedCount() == before) {
@@ -320,6 +320,10 @@ public final class Voter implements AutoCloseable {
     }
   }
 
+  private boolean isClosed() {
+    return closed.getCount() == 0;
+  }
+
   private boolean awaitClosed() {
     try {
       return closed.await(CHECK_PAUSE.after(++checksSinceStart).toMillis(), TimeUnit.MILLISECONDS);
@@ -332,7 +336,7 @@ public final class Voter implements AutoCloseable {
   /** Stops the voter; a second call does nothing. */
   @Override
   public synchronized void close() throws IOException {
-    if (closed.getCount() == 0) {
+    if (isClosed()) {
       return;
     }
     closed.countDown();

@@ -24,7 +24,11 @@ import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * The directory of a voter, locked while it is open.
+ * The data directory of a voter, locked while it is open.
+ *
+ * <p>A <em>bootstrap ID</em> identifies the Raft group that the log belongs to. An <em>initial
+ * voter</em> is one that may create a new group, and a <em>genesis</em> is the network's first
+ * view.
  *
  * <ul>
  *   <li>{@code FORMAT} names the layout, the voter and its bootstrap ID. It has format 1 while
@@ -48,6 +52,7 @@ public final class VoterDirectory implements AutoCloseable {
   private static final String EXPORTS = "exports";
   private static final String DAMAGED = "damaged";
 
+  /** Matches {@code wcn-raft 1 PEER_ID} or {@code wcn-raft 2 PEER_ID BOOTSTRAP_ID}. */
   private static final Pattern FORMAT_LINE =
       Pattern.compile(
           "wcn-raft (?:1 (\\w+)|2 (\\w+) (\\p{XDigit}{8}(?:-\\p{XDigit}{4}){3}-\\p{XDigit}{12}))");
@@ -61,7 +66,7 @@ public final class VoterDirectory implements AutoCloseable {
   private final PeerId voter;
   private final ProcessLock lock;
   private final ProgressFile progress;
-  private volatile Optional<UUID> bootstrap;
+  private volatile Optional<UUID> bootstrapId;
   private volatile Optional<Candidacy> candidacy;
 
   private VoterDirectory(Path directory, PeerId voter, ProcessLock lock) throws IOException {
@@ -72,7 +77,7 @@ public final class VoterDirectory implements AutoCloseable {
     this.progress = new ProgressFile(directory.resolve(PROGRESS));
     boolean hasSharedBootstrapLog =
         Files.exists(directory.resolve(RAFT).resolve(Bootstrap.SHARED_ID.toString()));
-    this.bootstrap =
+    this.bootstrapId =
         storedId.or(() -> Optional.of(Bootstrap.SHARED_ID).filter(_ -> hasSharedBootstrapLog));
     this.candidacy = readCandidacy(directory.resolve(FOUNDER));
   }
@@ -183,15 +188,15 @@ public final class VoterDirectory implements AutoCloseable {
     return Optional.ofNullable(line.group(3)).map(UUID::fromString);
   }
 
-  private static Bytes format(PeerId voter, UUID bootstrap) {
+  private static Bytes format(PeerId voter, UUID bootstrapId) {
     return Bytes.utf8(
-        bootstrap.equals(Bootstrap.SHARED_ID)
+        bootstrapId.equals(Bootstrap.SHARED_ID)
             ? "wcn-raft 1 " + voter + "\n"
-            : "wcn-raft 2 " + voter + " " + bootstrap + "\n");
+            : "wcn-raft 2 " + voter + " " + bootstrapId + "\n");
   }
 
   Optional<UUID> bootstrap() {
-    return bootstrap;
+    return bootstrapId;
   }
 
   /**
@@ -212,7 +217,7 @@ public final class VoterDirectory implements AutoCloseable {
     FileTree.sync(directory);
     progress.update(_ -> LogProgress.NONE);
     FileTree.replace(directory.resolve(FORMAT), format(voter, next));
-    bootstrap = Optional.of(next);
+    bootstrapId = Optional.of(next);
   }
 
   Path storage() {
@@ -229,11 +234,11 @@ public final class VoterDirectory implements AutoCloseable {
 
   /** Reads the files of Ratis. The directory must have a bootstrap ID. */
   StoredLog readLog() throws IOException {
-    return StoredLog.read(storage().resolve(bootstrap.orElseThrow().toString()));
+    return StoredLog.read(storage().resolve(bootstrapId.orElseThrow().toString()));
   }
 
   boolean hasLog() {
-    return bootstrap
+    return bootstrapId
         .filter(id -> Files.exists(storage().resolve(id.toString()).resolve(StoredLog.VOTE_FILE)))
         .isPresent();
   }
@@ -262,12 +267,12 @@ public final class VoterDirectory implements AutoCloseable {
   }
 
   /**
-   * Draws a ticket if the directory is new and there is a genesis. A ticket for another genesis is
-   * discarded, unless a bootstrap has already used it.
+   * Saves a {@link Candidacy} with a random ID (its ticket) if the directory is new and there is a
+   * genesis. A ticket for another genesis is discarded, unless a bootstrap has already used it.
    */
   void prepareCandidacy(Optional<Bytes> genesis) throws IOException {
     boolean wasInitialised = isInitialVoter() && candidacy.isEmpty();
-    if (bootstrap.isPresent()
+    if (bootstrapId.isPresent()
         || hasEverStoredData()
         || wasInitialised
         || candidacy.map(Candidacy::genesis).equals(genesis)) {

@@ -55,7 +55,7 @@ public final class QuicheConnection implements QuicEngine {
   private long lostPacketsReadNanos;
 
   /** Whether a packet arrived or a timeout fired since {@link #lostPackets} was read. */
-  private boolean mayHaveLost;
+  private boolean mayHaveLostPackets;
 
   /**
    * Whether quiche is sending probe packets after a timeout. They must be small enough to arrive,
@@ -121,7 +121,7 @@ public final class QuicheConnection implements QuicEngine {
       close(/* isByApplication= */ false, LostPathDetector.ERROR_CODE);
     }
     streams.packetReceived();
-    mayHaveLost = true;
+    mayHaveLostPackets = true;
     // Sending derives the keys that may be needed to decrypt the next packet.
     return !isEstablished && runTlsTasks();
   }
@@ -174,14 +174,15 @@ public final class QuicheConnection implements QuicEngine {
   }
 
   private boolean isLossCheckDue(long now) {
-    return mayHaveLost && (isProbing || now - lostPacketsReadNanos >= LOSS_CHECK_INTERVAL_NANOS);
+    return mayHaveLostPackets
+        && (isProbing || now - lostPacketsReadNanos >= LOSS_CHECK_INTERVAL_NANOS);
   }
 
   private void checkForLosses(long now) {
     long before = lostPackets;
     lostPackets = paths.stats().lost();
     lostPacketsReadNanos = now;
-    mayHaveLost = false;
+    mayHaveLostPackets = false;
     if (lostPackets > before) {
       blackHoles.onPacketsLost(lostPackets - before, now, roundTripNanos());
     }
@@ -234,8 +235,11 @@ public final class QuicheConnection implements QuicEngine {
   @Override
   public long timeoutNanos() {
     long timeout = Quiche.quiche_conn_timeout_as_nanos(pointer());
-    long sweep = streams.timeoutNanos();
-    return timeout < 0 || sweep < 0 ? Math.max(timeout, sweep) : Math.min(timeout, sweep);
+    long streamsTimeout = streams.timeoutNanos();
+    // A negative value means "no timeout". Return the earlier of the timeouts that are set.
+    return timeout < 0 || streamsTimeout < 0
+        ? Math.max(timeout, streamsTimeout)
+        : Math.min(timeout, streamsTimeout);
   }
 
   @Override
@@ -244,7 +248,7 @@ public final class QuicheConnection implements QuicEngine {
       Quiche.quiche_conn_on_timeout(pointer());
       paths.takeEvents();
       isProbing = true;
-      mayHaveLost = true;
+      mayHaveLostPackets = true;
     }
   }
 

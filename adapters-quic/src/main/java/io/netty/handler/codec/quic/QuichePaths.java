@@ -47,7 +47,7 @@ final class QuichePaths {
       Quiche.QUICHE_SEND_INFO_OFFSETOF_TO + Quiche.SOCKADDR_IN_OFFSETOF_SIN_ADDR + PATH_OFFSET;
 
   private final QuicheQuicConnection connection;
-  private final LongSupplier nanos;
+  private final LongSupplier clock;
 
   /** The peer's real address on each path. */
   private final List<InetSocketAddress> addresses = new ArrayList<>();
@@ -69,9 +69,9 @@ final class QuichePaths {
   /** The {@code quiche_send_info} to which quiche writes the path of an outgoing packet. */
   private final ByteBuffer sendInfo;
 
-  QuichePaths(QuicheQuicConnection connection, InetSocketAddress peer, LongSupplier nanos) {
+  QuichePaths(QuicheQuicConnection connection, InetSocketAddress peer, LongSupplier clock) {
     this.connection = connection;
-    this.nanos = nanos;
+    this.clock = clock;
     addresses.add(peer);
     connection.init(OWN_ALIAS, FIRST_ALIAS, unused -> {});
     receiveInfo = connection.nextRecvInfo();
@@ -85,12 +85,12 @@ final class QuichePaths {
   /**
    * Passes a received packet to quiche, and returns quiche's result code.
    *
-   * @param mayMove whether the peer may change its address, as only a client that has completed the
-   *     handshake may
+   * @param mayMigrate whether the peer may change its address, as only a client that has completed
+   *     the handshake may
    */
-  int receive(ByteBuffer packet, InetSocketAddress from, boolean mayMove) {
+  int receive(ByteBuffer packet, InetSocketAddress from, boolean mayMigrate) {
     int result;
-    if (!mayMove || from.equals(addresses.get(currentPath))) {
+    if (!mayMigrate || from.equals(addresses.get(currentPath))) {
       detector.onPacketOnKnownPath();
       result = receiveOn(currentPath, packet);
     } else {
@@ -112,7 +112,7 @@ final class QuichePaths {
     }
     if (path != NO_PATH) {
       switchToPath(path, from);
-    } else if (detector.isLostAfterPacketElsewhere(nanos.getAsLong())) {
+    } else if (detector.isLostAfterPacketElsewhere(clock.getAsLong())) {
       unreachableAddress = from;
     }
     return result;

@@ -86,7 +86,7 @@ final class QuicheStreams {
   }
 
   private final QuicheQuicConnection connection;
-  private final LongSupplier nanos;
+  private final LongSupplier clock;
 
   /**
    * Tracks each stream until our caller has seen both directions end and quiche is certain to free
@@ -110,10 +110,10 @@ final class QuicheStreams {
   private long lastSweepNanos;
   private long nextSweepNanos = NEVER;
 
-  QuicheStreams(QuicheQuicConnection connection, LongSupplier nanos) {
+  QuicheStreams(QuicheQuicConnection connection, LongSupplier clock) {
     this.connection = connection;
-    this.nanos = nanos;
-    this.lastSweepNanos = nanos.getAsLong() - MIN_SWEEP_INTERVAL_NANOS;
+    this.clock = clock;
+    this.lastSweepNanos = clock.getAsLong() - MIN_SWEEP_INTERVAL_NANOS;
   }
 
   private long pointer() {
@@ -145,9 +145,9 @@ final class QuicheStreams {
       long[] ids = Arrays.copyOf(batch, count);
       while (count == batch.length) {
         count = Quiche.quiche_stream_iter_next(iterator, batch);
-        int known = ids.length;
-        ids = Arrays.copyOf(ids, known + count);
-        System.arraycopy(batch, 0, ids, known, count);
+        int previousLength = ids.length;
+        ids = Arrays.copyOf(ids, previousLength + count);
+        System.arraycopy(batch, 0, ids, previousLength, count);
       }
       return ids;
     } finally {
@@ -234,7 +234,7 @@ final class QuicheStreams {
     Stream stream = stream(id);
     if (stream.input == Input.DISCARDED) {
       stream.output = Output.RESET_DELAYED;
-      stream.resetNanos = nanos.getAsLong();
+      stream.resetNanos = clock.getAsLong();
     } else {
       sendReset(id, stream);
     }
@@ -244,7 +244,7 @@ final class QuicheStreams {
   private void sendReset(long id, Stream stream) {
     Quiche.quiche_conn_stream_shutdown(pointer(), id, Quiche.QUICHE_SHUTDOWN_WRITE, 0);
     stream.output = Output.RESET;
-    stream.resetNanos = nanos.getAsLong();
+    stream.resetNanos = clock.getAsLong();
   }
 
   boolean isStopped(long id) {
@@ -293,11 +293,11 @@ final class QuicheStreams {
 
   /** Returns the time until {@link #abandoned} has work, or -1 if it has none. */
   long timeoutNanos() {
-    return nextSweepNanos == NEVER ? -1 : Math.max(0, nextSweepNanos - nanos.getAsLong());
+    return nextSweepNanos == NEVER ? -1 : Math.max(0, nextSweepNanos - clock.getAsLong());
   }
 
   long[] abandoned() {
-    long now = nanos.getAsLong();
+    long now = clock.getAsLong();
     if (now < nextSweepNanos) {
       return NO_STREAMS;
     }
@@ -376,7 +376,7 @@ final class QuicheStreams {
    * acknowledged, or at once if it is stopped.
    */
   private void sendFinAndRemove(long id) {
-    Quiche.quiche_conn_stream_send(pointer(), id, readResult.memoryAddress(), 0, true);
+    Quiche.quiche_conn_stream_send(pointer(), id, readResult.memoryAddress(), 0, /* fin= */ true);
     streams.remove(id);
   }
 

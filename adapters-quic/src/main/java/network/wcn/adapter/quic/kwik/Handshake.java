@@ -84,7 +84,7 @@ final class Handshake {
           SignatureScheme.rsa_pss_rsae_sha256);
 
   private final boolean isClient;
-  private final IssuedCertificate own;
+  private final IssuedCertificate ownCertificate;
   private final TransportParameterExchange parameters;
   private final PacketProtection protection;
   private final PacketNumberSpaces spaces;
@@ -93,7 +93,7 @@ final class Handshake {
   private final TlsMessageParser parser;
 
   /** The messages that the peer still has to send, in their order. */
-  private final Queue<HandshakeType> expected;
+  private final Queue<HandshakeType> expectedMessages;
 
   private CryptoStream stream;
   private Bytes peerCertificate = Bytes.empty();
@@ -102,20 +102,20 @@ final class Handshake {
   /** Begins the handshake; a client queues its ClientHello. */
   Handshake(
       boolean isClient,
-      IssuedCertificate own,
+      IssuedCertificate ownCertificate,
       TransportParameterExchange parameters,
       PacketProtection protection,
       PacketNumberSpaces spaces,
       LossRecovery recovery) {
     this.isClient = isClient;
-    this.own = own;
+    this.ownCertificate = ownCertificate;
     this.parameters = parameters;
     this.protection = protection;
     this.spaces = spaces;
     this.recovery = recovery;
     this.keys = new KeySchedule(isClient);
     this.parser = new TlsMessageParser(parameters::parse);
-    this.expected = new ArrayDeque<>(isClient ? SERVER_MESSAGES : CLIENT_MESSAGES);
+    this.expectedMessages = new ArrayDeque<>(isClient ? SERVER_MESSAGES : CLIENT_MESSAGES);
     this.stream = new CryptoStream(spaces.get(EncryptionLevel.Initial));
     if (isClient) {
       sendClientHello();
@@ -144,7 +144,7 @@ final class Handshake {
       return; // A retransmission from an earlier level, or a session ticket.
     }
     for (byte[] message : stream.receive(frame)) {
-      HandshakeType type = expected.poll();
+      HandshakeType type = expectedMessages.poll();
       if (type == null || message[0] != type.value || level != stream.level()) {
         throw new UnexpectedMessageAlert("unexpected message of type " + message[0]);
       }
@@ -225,8 +225,8 @@ final class Handshake {
 
   /** Sends Certificate, CertificateVerify and Finished (RFC 8446 section 4.4). */
   private void sendAuthenticationMessages() throws TlsProtocolException {
-    send(new SingleCertificateMessage(own.der()));
-    send(keys.certificateVerify(own.key()));
+    send(new SingleCertificateMessage(ownCertificate.der()));
+    send(keys.certificateVerify(ownCertificate.key()));
     send(keys.finished());
   }
 

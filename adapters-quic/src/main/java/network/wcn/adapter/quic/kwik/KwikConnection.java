@@ -48,7 +48,7 @@ final class KwikConnection implements QuicEngine {
   private final PacketProtection protection;
   private final LossRecovery recovery;
   private final PacketSender sender;
-  private final IdleTimeout idle;
+  private final IdleTimeout idleTimeout;
   private final Streams streams;
   private final Handshake handshake;
   private final FrameHandler frames;
@@ -56,16 +56,16 @@ final class KwikConnection implements QuicEngine {
   private InetSocketAddress peer;
 
   /** Why the connection has ended, or null while it is open. */
-  private @Nullable LinkException end;
+  private @Nullable LinkException closeCause;
 
   /**
    * Creates a connection and starts its handshake.
    *
-   * @param announced our transport parameters
+   * @param ownParameters our transport parameters
    * @param clock a monotonic clock, in nanoseconds
    */
   KwikConnection(
-      IssuedCertificate certificate, Parameters announced, Route route, LongSupplier clock) {
+      IssuedCertificate certificate, Parameters ownParameters, Route route, LongSupplier clock) {
     this.route = route;
     this.clock = clock;
     this.peer = route.peer();
@@ -74,11 +74,12 @@ final class KwikConnection implements QuicEngine {
     ids = new ConnectionIds(route, applicationQueue);
     protection = new PacketProtection(route.isClient(), ids);
     recovery = new LossRecovery(spaces, mtu, route.isClient(), clock.getAsLong());
-    idle = new IdleTimeout(announced.idleTimeout(), clock.getAsLong());
-    sender = new PacketSender(spaces, protection, recovery, mtu, idle);
-    streams = new Streams(route.isClient(), announced, applicationQueue, sender::hasRoomForData);
+    idleTimeout = new IdleTimeout(ownParameters.idleTimeout(), clock.getAsLong());
+    sender = new PacketSender(spaces, protection, recovery, mtu, idleTimeout);
+    streams =
+        new Streams(route.isClient(), ownParameters, applicationQueue, sender::hasRoomForData);
     TransportParameterExchange parameters =
-        new TransportParameterExchange(route, announced, ids, streams, idle, mtu);
+        new TransportParameterExchange(route, ownParameters, ids, streams, idleTimeout, mtu);
     handshake =
         new Handshake(route.isClient(), certificate, parameters, protection, spaces, recovery);
     frames = new FrameHandler(handshake, streams, recovery, ids, this::closedByPeer);
@@ -107,11 +108,11 @@ final class KwikConnection implements QuicEngine {
     PacketNumberSpace space = spaces.get(level);
     ReceivedPackets received = space.received();
     PacketProtection.Opened packet = protection.open(bytes, level, received.largest());
-    if (end != null || packet == null || !received.add(packet.number())) {
+    if (closeCause != null || packet == null || !received.add(packet.number())) {
       return; // Anybody can forge or replay a packet, so this must not end the connection.
     }
     long now = clock.getAsLong();
-    idle.onPacketReceived(now);
+    idleTimeout.onPacketReceived(now);
     if (level == EncryptionLevel.Initial) {
       ids.onInitialPacket(packet.sourceId());
     }
@@ -140,7 +141,7 @@ final class KwikConnection implements QuicEngine {
   /** Handles the frames of an authenticated packet. An invalid frame closes the connection. */
   void receiveFrames(ByteBuffer payload, PacketNumberSpace space, long now) {
     try {
-      while (payload.hasRemaining() && end == null) {
+      while (payload.hasRemaining() && closeCause == null) {
         frames.handle(FrameParser.next(payload), space, now);
       }
       if (spaces.get(EncryptionLevel.App).queue().frameCount() > MAX_QUEUED_FRAMES) {
@@ -173,7 +174,7 @@ final class KwikConnection implements QuicEngine {
   @Override
   public int send(ByteBuffer datagram) {
     if (spaces.get(EncryptionLevel.App).largestPacketNumber() > MAX_PACKET_NUMBER) {
-      close(); // The link makes a new connection.
+      close(); // The numbers are exhausted, so the link has to reconnect.
     }
     byte[] packet = sender.nextPacket(clock.getAsLong());
     datagram.put(0, packet);
@@ -190,21 +191,21 @@ final class KwikConnection implements QuicEngine {
   @Override
   public long timeoutNanos() {
     long deadline = Math.min(recovery.deadline(), idleDeadline());
-    return end == null ? Math.max(0, deadline - clock.getAsLong()) : -1;
+    return closeCause == null ? Math.max(0, deadline - clock.getAsLong()) : -1;
   }
 
   @Override
   public void onTimeout() {
     long now = clock.getAsLong();
-    if (end == null && idleDeadline() <= now) {
-      end = new LinkException(Kind.CONNECTION, "the peer stopped responding");
+    if (closeCause == null && idleDeadline() <= now) {
+      closeCause = new LinkException(Kind.CONNECTION, "the peer stopped responding");
       sender.stop();
     }
     recovery.onTimeout(now);
   }
 
   private long idleDeadline() {
-    return idle.deadline(recovery.probeTimeoutNanos());
+    return idleTimeout.deadline(recovery.probeTimeoutNanos());
   }
 
   @Override
@@ -240,20 +241,20 @@ final class KwikConnection implements QuicEngine {
   }
 
   private void closeImmediately(LinkException cause, ConnectionCloseFrame frame) {
-    if (end == null) {
-      end = cause;
+    if (closeCause == null) {
+      closeCause = cause;
       sender.stopAfter(frame);
     }
   }
 
   private void closedByPeer(LinkException cause) {
-    end = cause;
+    closeCause = cause;
     sender.stop();
   }
 
   @Override
   public Optional<LinkException> end() {
-    return Optional.ofNullable(end);
+    return Optional.ofNullable(closeCause);
   }
 
   // Streams.
@@ -296,7 +297,7 @@ final class KwikConnection implements QuicEngine {
   @Override
   public boolean send(long stream, ByteBuffer bytes, boolean isLast) {
     if (stream > Streams.MAX_ID) {
-      close(); // The link makes a new connection.
+      close(); // The numbers are exhausted, so the link has to reconnect.
       return false;
     }
     return streams.write(stream, bytes, isLast);

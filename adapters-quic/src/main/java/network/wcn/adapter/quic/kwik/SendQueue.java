@@ -10,7 +10,7 @@ import tech.kwik.core.frame.QuicFrame;
 import tech.kwik.core.frame.StreamFrame;
 
 /**
- * The frames that wait for a packet in one space, for the first time or again after a loss.
+ * The frames that wait to be sent or retransmitted in one packet number space.
  *
  * @see "RFC 9000 sections 13 and 13.3"
  */

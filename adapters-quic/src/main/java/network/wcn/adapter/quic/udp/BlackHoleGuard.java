@@ -33,7 +33,8 @@ public final class BlackHoleGuard {
   /** When the first large packet after the last pause was sent. */
   private long firstLargeNanos;
 
-  // Both count from that packet until the next pause ends, since losses are detected late.
+  // These two counters run from that first large packet until the next pause ends, since losses are
+  // detected late.
   private long largePackets;
   private long lostPackets;
 

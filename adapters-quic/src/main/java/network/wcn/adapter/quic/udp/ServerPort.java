@@ -30,7 +30,10 @@ final class ServerPort implements UdpSocket.Reader {
   private static final int MAX_ID_BYTES = 20;
   private static final int LONG_HEADER = 0x80;
   private static final int TYPE_MASK = 0x30;
-  private static final int RETRY = 0xf0;
+  private static final int RETRY_FIRST_BYTE = 0xf0;
+
+  /** The first byte, the version, and the lengths of the two connection IDs. */
+  private static final int LONG_HEADER_FIXED_BYTES = 7;
 
   // The public constants for the integrity tag of a Retry packet (RFC 9001 section 5.8).
   private static final int TAG_BYTES = 16;
@@ -75,8 +78,8 @@ final class ServerPort implements UdpSocket.Reader {
   public void received(ByteBuffer packet, InetSocketAddress from) {
     UdpSocket.Reader connection;
     try {
-      boolean isLong = packet.get() < 0;
-      connection = isLong ? find(packet, from) : connections.get(packet.getLong());
+      boolean hasLongHeader = (packet.get() & LONG_HEADER) != 0;
+      connection = hasLongHeader ? find(packet, from) : connections.get(packet.getLong());
     } catch (BufferUnderflowException | NegativeArraySizeException unused) {
       return; // Not a QUIC packet.
     }
@@ -90,9 +93,10 @@ final class ServerPort implements UdpSocket.Reader {
    */
   private UdpSocket.@Nullable Reader find(ByteBuffer packet, InetSocketAddress from) {
     int version = packet.getInt();
-    Bytes id = readBytes(packet, packet.get());
+    Bytes destinationId = readBytes(packet, packet.get());
     Bytes clientId = readBytes(packet, packet.get());
-    UdpSocket.Reader known = id.size() == Route.ID_BYTES ? connections.get(key(id)) : null;
+    UdpSocket.Reader known =
+        destinationId.size() == Route.ID_BYTES ? connections.get(key(destinationId)) : null;
     if (known != null || packet.limit() < QuicEngine.MIN_PACKET_BYTES) {
       return known;
     }
@@ -100,13 +104,13 @@ final class ServerPort implements UdpSocket.Reader {
       return null;
     }
     if (version != VERSION) {
-      reply(versionNegotiationPacket(clientId, id), from);
+      reply(versionNegotiationPacket(clientId, destinationId), from);
       return null;
     }
     boolean isInitial = (packet.get(0) & TYPE_MASK) == 0;
-    boolean haveIdsLegalSizes = Math.max(id.size(), clientId.size()) <= MAX_ID_BYTES;
-    return isInitial && haveIdsLegalSizes && !acceptor.ignores(from.getAddress())
-        ? admit(clientId, id, from, packet)
+    boolean areIdSizesValid = Math.max(destinationId.size(), clientId.size()) <= MAX_ID_BYTES;
+    return isInitial && areIdSizesValid && !acceptor.ignores(from.getAddress())
+        ? admit(clientId, destinationId, from, packet)
         : null;
   }
 
@@ -120,28 +124,34 @@ final class ServerPort implements UdpSocket.Reader {
     return Bytes.wrap(bytes);
   }
 
-  private static Long key(Bytes id) {
-    return ByteBuffer.wrap(id.unsafeArray()).getLong();
+  private static Long key(Bytes destinationId) {
+    return ByteBuffer.wrap(destinationId.unsafeArray()).getLong();
   }
 
   /** Returns a Version Negotiation packet that lists the only version we support. */
-  private static ByteBuffer versionNegotiationPacket(Bytes clientId, Bytes id) {
-    return ByteBuffer.allocate(11 + clientId.size() + id.size())
+  private static ByteBuffer versionNegotiationPacket(Bytes clientId, Bytes destinationId) {
+    return ByteBuffer.allocate(
+            LONG_HEADER_FIXED_BYTES + clientId.size() + destinationId.size() + Integer.BYTES)
         .put((byte) LONG_HEADER)
-        .putInt(0)
+        .putInt(VERSION_NEGOTIATION)
         .put((byte) clientId.size())
         .put(clientId.unsafeArray())
-        .put((byte) id.size())
-        .put(id.unsafeArray())
+        .put((byte) destinationId.size())
+        .put(destinationId.unsafeArray())
         .putInt(VERSION)
         .flip();
   }
 
   /** Returns a Retry packet, with our new connection ID and a token for the client to send back. */
-  private ByteBuffer retryPacket(Bytes clientId, Bytes id, Bytes token) {
+  private ByteBuffer retryPacket(Bytes clientId, Bytes destinationId, Bytes token) {
     ByteBuffer packet =
-        ByteBuffer.allocate(7 + clientId.size() + Route.ID_BYTES + token.size() + TAG_BYTES)
-            .put((byte) RETRY)
+        ByteBuffer.allocate(
+                LONG_HEADER_FIXED_BYTES
+                    + clientId.size()
+                    + Route.ID_BYTES
+                    + token.size()
+                    + TAG_BYTES)
+            .put((byte) RETRY_FIRST_BYTE)
             .putInt(VERSION)
             .put((byte) clientId.size())
             .put(clientId.unsafeArray())
@@ -151,7 +161,7 @@ final class ServerPort implements UdpSocket.Reader {
     try {
       Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
       cipher.init(Cipher.ENCRYPT_MODE, RETRY_KEY, RETRY_NONCE);
-      cipher.updateAAD(Bytes.of((byte) id.size()).concat(id).unsafeArray());
+      cipher.updateAAD(Bytes.of((byte) destinationId.size()).concat(destinationId).unsafeArray());
       cipher.updateAAD(packet.array(), 0, packet.position());
       return packet.put(cipher.doFinal()).flip();
     } catch (GeneralSecurityException e) {
@@ -161,22 +171,32 @@ final class ServerPort implements UdpSocket.Reader {
 
   /** Creates a connection, or first sends a Retry packet to validate the client's address. */
   private UdpSocket.@Nullable Reader admit(
-      Bytes clientId, Bytes id, InetSocketAddress client, ByteBuffer in) {
+      Bytes clientId, Bytes destinationId, InetSocketAddress client, ByteBuffer in) {
     Bytes token = readBytes(in, readTokenLength(in));
     if (!RetryTokens.isRetryToken(token)) {
       // Clients cache NEW_TOKEN tokens by server name, so we may get another server's token.
-      reply(retryPacket(clientId, id, group.tokens.issue(id, client)), client);
+      reply(
+          retryPacket(clientId, destinationId, group.tokens.issue(destinationId, client)), client);
       return null;
     }
     // A client accepts only one Retry packet. So we ignore an invalid token, such as one from
     // before our restart, and the client times out and reconnects. A second Retry would only keep
     // it waiting.
     Optional<Bytes> firstId = group.tokens.check(token, client);
-    if (firstId.isEmpty() || id.size() != Route.ID_BYTES || !acceptor.admits(client.getAddress())) {
+    if (firstId.isEmpty()
+        || destinationId.size() != Route.ID_BYTES
+        || !acceptor.admits(client.getAddress())) {
       return null;
     }
     // The client uses the connection ID from our Retry packet.
-    Route route = new Route(false, id, clientId, firstId.get(), socket.lastDestination(), client);
+    Route route =
+        new Route(
+            /* isClient= */ false,
+            destinationId,
+            clientId,
+            firstId.get(),
+            socket.lastDestination(),
+            client);
     UdpConnection connection;
     try {
       connection = new UdpConnection(stack, socket, route, parameters);
@@ -184,14 +204,15 @@ final class ServerPort implements UdpSocket.Reader {
       acceptor.abandoned(client.getAddress());
       throw e;
     }
-    connections.put(key(id), connection);
+    connections.put(key(destinationId), connection);
     group.setConnections(index, connections.size());
-    connection.begin(acceptor.accept(connection, client.getAddress()), () -> removeConnection(id));
+    connection.begin(
+        acceptor.accept(connection, client.getAddress()), () -> removeConnection(destinationId));
     return connection;
   }
 
-  private void removeConnection(Bytes id) {
-    connections.remove(key(id));
+  private void removeConnection(Bytes destinationId) {
+    connections.remove(key(destinationId));
     group.setConnections(index, connections.size());
   }
 

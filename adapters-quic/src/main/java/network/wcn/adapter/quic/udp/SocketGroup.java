@@ -33,11 +33,11 @@ final class SocketGroup implements QuicStack.ServerSocket {
   private final List<UdpSocket> sockets;
 
   /** The number of connections of each socket. */
-  private final AtomicIntegerArray connections;
+  private final AtomicIntegerArray connectionCounts;
 
   private SocketGroup(List<UdpSocket> sockets) {
     this.sockets = List.copyOf(sockets);
-    this.connections = new AtomicIntegerArray(sockets.size());
+    this.connectionCounts = new AtomicIntegerArray(sockets.size());
   }
 
   /**
@@ -122,14 +122,14 @@ final class SocketGroup implements QuicStack.ServerSocket {
     int count = sockets.size();
     // Start at a random socket, so that clients that connect simultaneously are spread too.
     int start = ThreadLocalRandom.current().nextInt(count);
-    int best = start;
+    int leastLoaded = start;
     for (int i = 1; i < count; i++) {
       int index = (start + i) % count;
-      if (connections.get(index) < connections.get(best)) {
-        best = index;
+      if (connectionCounts.get(index) < connectionCounts.get(leastLoaded)) {
+        leastLoaded = index;
       }
     }
-    return newId(best, count);
+    return newId(leastLoaded, count);
   }
 
   /** Returns a random connection ID whose packets go to socket {@code index} of {@code sockets}. */
@@ -143,7 +143,7 @@ final class SocketGroup implements QuicStack.ServerSocket {
 
   /** Records how many connections socket {@code index} has. */
   void setConnections(int index, int count) {
-    connections.set(index, count);
+    connectionCounts.set(index, count);
   }
 
   @Override

@@ -88,8 +88,8 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
   private final Runnable readAll = this::readAll;
   private final Runnable flush = this::flush;
   private final Runnable onTimer = this::onTimer;
-  private boolean isReadDue;
-  private boolean isFlushDue;
+  private boolean isReadScheduled;
+  private boolean isFlushScheduled;
   private UdpStack.@Nullable Timer timer;
 
   /** The number of packets received since the last flush. */
@@ -143,15 +143,15 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
     if (engine.receive(packet, from)) {
       sendAll();
     }
-    if (!isReadDue) {
-      isReadDue = true;
+    if (!isReadScheduled) {
+      isReadScheduled = true;
       stack.execute(readAll);
     }
   }
 
   /** Delivers the events and stream data from the packets of this event loop iteration. */
   private void readAll() {
-    isReadDue = false;
+    isReadScheduled = false;
     if (state == State.CLOSED) {
       return;
     }
@@ -224,7 +224,7 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
   }
 
   private void closeIfEngineEnded() {
-    if (state != State.CLOSED && !isReadDue) {
+    if (state != State.CLOSED && !isReadScheduled) {
       engine
           .end()
           .ifPresent(reason -> {
@@ -249,8 +249,8 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
 
   /** Schedules a flush after the queued tasks, so that their writes share packets. */
   void flushSoon() {
-    if (!isFlushDue) {
-      isFlushDue = true;
+    if (!isFlushScheduled) {
+      isFlushScheduled = true;
       stack.execute(flush);
     }
   }
@@ -267,7 +267,7 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
         writeBlocked();
       }
     } finally {
-      isFlushDue = false;
+      isFlushScheduled = false;
     }
     if (state != State.CLOSED) {
       unacknowledgedPackets = 0;
@@ -315,13 +315,13 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
    * it fires.
    */
   private void setTimer() {
-    long wait = engine.timeoutNanos();
-    if (wait < 0 || state == State.OPENING) {
+    long delayNanos = engine.timeoutNanos();
+    if (delayNanos < 0 || state == State.OPENING) {
       closeIfEngineEnded();
     }
-    if (wait >= 0 && state != State.CLOSED && (timer == null || timer.isAfter(wait))) {
+    if (delayNanos >= 0 && state != State.CLOSED && (timer == null || timer.isAfter(delayNanos))) {
       cancelTimer();
-      timer = stack.startTimer(onTimer, wait);
+      timer = stack.startTimer(onTimer, delayNanos);
     }
   }
 
@@ -359,7 +359,7 @@ final class UdpConnection implements QuicConnection, UdpSocket.Reader {
       throw new LinkException(Kind.NOT_CONNECTED, "the connection is not open");
     }
     if (!engine.mayOpenStream()
-        || !engine.send(nextStreamId, stack.streamOut.clear().limit(0), false)) {
+        || !engine.send(nextStreamId, stack.streamOut.clear().limit(0), /* isLast= */ false)) {
       throw new LinkException(Kind.QUIC, "the peer allows no further stream now");
     }
     UdpStream stream = newStream(nextStreamId);

@@ -44,6 +44,8 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
   private static final int PACKETS_PER_ROUND = 128;
   private static final int MAX_UNSENT_PACKETS = 1_000;
   private static final long CLOSE_WAIT_SECONDS = 10;
+  private static final int TOS_EXPEDITED_FORWARDING = 0xb8;
+  private static final int TOS_LOWER_EFFORT = 0x04;
 
   private record Packet(ByteBuffer bytes, InetAddress from, InetSocketAddress to) {}
 
@@ -53,7 +55,7 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
   private final Datagrams datagrams;
   private final Queue<Packet> unsent = new ArrayDeque<>();
   private Reader reader;
-  private @Nullable SelectionKey key;
+  private @Nullable SelectionKey selectionKey;
   private boolean isMtuModeSet;
 
   /**
@@ -173,8 +175,8 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
   /** Returns the IP type of service, which Linux also uses to send urgent packets first. */
   private static int typeOfService(Priority priority) {
     return switch (priority) {
-      case HIGH -> 0xb8;
-      case LOW -> 0x04;
+      case HIGH -> TOS_EXPEDITED_FORWARDING;
+      case LOW -> TOS_LOWER_EFFORT;
     };
   }
 
@@ -183,7 +185,7 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
     reader = packetReader;
     stack.execute(() -> {
       try {
-        key = channel.register(stack.selector, SelectionKey.OP_READ, this);
+        selectionKey = channel.register(stack.selector, SelectionKey.OP_READ, this);
       } catch (ClosedChannelException unused) {
         // The socket was closed in the meantime, so there is nothing to read.
       }
@@ -238,12 +240,13 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
     if (unsent.isEmpty() && trySend(packet, from, to)) {
       return;
     }
-    if (unsent.size() < MAX_UNSENT_PACKETS && key != null && key.isValid()) {
+    if (unsent.size() < MAX_UNSENT_PACKETS && selectionKey != null && selectionKey.isValid()) {
       unsent.add(new Packet(ByteBuffer.allocate(packet.remaining()).put(packet).flip(), from, to));
-      key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
+      selectionKey.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
     }
   }
 
+  /** Returns false if the socket's buffer is full. A packet that causes an error counts as sent. */
   private boolean trySend(ByteBuffer packet, InetAddress from, InetSocketAddress to) {
     int size = packet.remaining();
     ByteBuffer direct =
@@ -281,14 +284,14 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
       }
       unsent.remove();
     }
-    if (key != null && key.isValid()) {
-      key.interestOps(SelectionKey.OP_READ);
+    if (selectionKey != null && selectionKey.isValid()) {
+      selectionKey.interestOps(SelectionKey.OP_READ);
     }
   }
 
   @Override
   public void close() {
-    CountDownLatch isFree = new CountDownLatch(1);
+    CountDownLatch portReleased = new CountDownLatch(1);
     stack.execute(() -> {
       try {
         sendWaiting();
@@ -297,11 +300,11 @@ public final class UdpSocket implements QuicStack.ServerSocket, Runnable {
       } catch (IOException e) {
         LOG.log(Level.WARNING, "closing a socket failed", e);
       }
-      isFree.countDown();
+      portReleased.countDown();
     });
     if (!stack.isCurrent()) {
       try {
-        isFree.await(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS);
+        portReleased.await(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS);
       } catch (InterruptedException unused) {
         Thread.currentThread().interrupt();
       }

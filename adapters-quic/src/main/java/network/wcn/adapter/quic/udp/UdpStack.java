@@ -42,19 +42,19 @@ public abstract class UdpStack implements QuicStack {
 
   private static final int STREAM_BUFFER_BYTES = 64 * 1024;
 
-  private static final AtomicInteger THREADS_MADE = new AtomicInteger();
+  private static final AtomicInteger THREAD_COUNTER = new AtomicInteger();
 
   private final Ticker ticker = Ticker.system();
-  private final Supplier<InetAddress> from;
+  private final Supplier<InetAddress> sourceAddress;
   final Selector selector;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
   private final NavigableSet<Timer> timers = new TreeSet<>();
-  private long timersMade;
+  private long nextTimerSequence;
   private final Thread thread =
       Thread.ofPlatform()
           .daemon()
-          .name("rpc-" + THREADS_MADE.getAndIncrement())
-          .unstarted(this::run);
+          .name("rpc-" + THREAD_COUNTER.getAndIncrement())
+          .unstarted(this::runLoop);
   private volatile boolean isClosed;
 
   /**
@@ -87,11 +87,11 @@ public abstract class UdpStack implements QuicStack {
   /**
    * Starts the event thread.
    *
-   * @param from supplies the local address of each outgoing connection
+   * @param sourceAddress supplies the local address of each outgoing connection
    */
   @SuppressWarnings("this-escape") // The thread does nothing until there are tasks.
-  protected UdpStack(Supplier<InetAddress> from) {
-    this.from = from;
+  protected UdpStack(Supplier<InetAddress> sourceAddress) {
+    this.sourceAddress = sourceAddress;
     try {
       selector = Selector.open();
     } catch (IOException e) {
@@ -100,14 +100,17 @@ public abstract class UdpStack implements QuicStack {
     thread.start();
   }
 
-  private void run() {
+  private void runLoop() {
     while (!isClosed || !tasks.isEmpty()) {
       waitForPackets();
-      while (!timers.isEmpty() && timers.first().atNanos - nanos() <= 0) {
+      while (!timers.isEmpty() && timers.first().dueNanos - nanos() <= 0) {
         run(timers.pollFirst().task);
       }
-      Runnable task = tasks.poll();
-      for (int i = 0; task != null; task = ++i < TASKS_PER_ROUND ? tasks.poll() : null) {
+      for (int i = 0; i < TASKS_PER_ROUND; i++) {
+        Runnable task = tasks.poll();
+        if (task == null) {
+          break;
+        }
         run(task);
       }
     }
@@ -130,7 +133,7 @@ public abstract class UdpStack implements QuicStack {
       } else if (timers.isEmpty()) {
         selector.select(UdpStack::handleReadyKey);
       } else {
-        long millis = (timers.first().atNanos - nanos()) / 1_000_000;
+        long millis = (timers.first().dueNanos - nanos()) / 1_000_000;
         selector.select(UdpStack::handleReadyKey, Math.max(0, millis) + 1);
       }
     } catch (IOException e) {
@@ -192,7 +195,7 @@ public abstract class UdpStack implements QuicStack {
 
   /** Runs {@code task} after a delay. Only for use on the event thread. */
   public final Timer startTimer(Runnable task, long delayNanos) {
-    Timer timer = new Timer(task, nanos() + delayNanos, timersMade++);
+    Timer timer = new Timer(task, nanos() + delayNanos, nextTimerSequence++);
     timers.add(timer);
     return timer;
   }
@@ -200,18 +203,18 @@ public abstract class UdpStack implements QuicStack {
   /** A scheduled task. Only for use on the event thread. */
   public final class Timer implements Comparable<Timer> {
     private final Runnable task;
-    private final long atNanos;
-    private final long number;
+    private final long dueNanos;
+    private final long sequence;
 
-    Timer(Runnable task, long atNanos, long number) {
+    Timer(Runnable task, long dueNanos, long sequence) {
       this.task = task;
-      this.atNanos = atNanos;
-      this.number = number;
+      this.dueNanos = dueNanos;
+      this.sequence = sequence;
     }
 
     /** Returns whether this timer fires more than {@code delayNanos} from now. */
     public boolean isAfter(long delayNanos) {
-      return atNanos - nanos() > delayNanos;
+      return dueNanos - nanos() > delayNanos;
     }
 
     /** Prevents the task from running. */
@@ -221,8 +224,8 @@ public abstract class UdpStack implements QuicStack {
 
     @Override
     public int compareTo(Timer other) {
-      int byTime = Long.compare(atNanos, other.atNanos);
-      return byTime == 0 ? Long.compare(number, other.number) : byTime;
+      int byTime = Long.compare(dueNanos, other.dueNanos);
+      return byTime == 0 ? Long.compare(sequence, other.sequence) : byTime;
     }
   }
 
@@ -314,7 +317,7 @@ public abstract class UdpStack implements QuicStack {
   }
 
   private InetAddress sourceFor(InetSocketAddress peer) {
-    InetAddress localAddress = from.get();
+    InetAddress localAddress = sourceAddress.get();
     return localAddress.isAnyLocalAddress() && peer.getAddress() instanceof Inet6Address
         ? ServerSettings.ALL_ADDRESSES
         : localAddress;
