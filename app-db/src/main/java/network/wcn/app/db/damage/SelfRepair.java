@@ -34,9 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a {@link Salvage} when a server's database is corrupt and {@link SelfRepairPolicy} allows
- * it. The nodes then rebuild the database, as after any loss. The field {@code repair} of {@code
- * /health/ready} says what is happening, or what the operator has to do.
+ * Repairs a corrupt database automatically, if {@link SelfRepairPolicy} allows it. A {@link
+ * Salvage} keeps the readable records, and the operator's nodes then rebuild the rest from the
+ * other replicas. The field {@code repair} of {@code /health/ready} says what is happening, or what
+ * the operator has to do.
  */
 @Singleton
 public final class SelfRepair implements AutoCloseable {
@@ -55,13 +56,13 @@ public final class SelfRepair implements AutoCloseable {
   private final WallClock clock;
   private final Ticker ticker;
   private final Metrics.Counter salvages;
-  private final ScheduledExecutorService thread =
+  private final ScheduledExecutorService executor =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("self-repair").daemon().factory());
   private Deadline nextAttempt;
   private String lastOutcome = "";
   private boolean mayHaveDamagedFiles = true;
-  private long rows;
+  private long salvagedRows;
 
   @Inject
   public SelfRepair(
@@ -87,7 +88,8 @@ public final class SelfRepair implements AutoCloseable {
     try {
       return new RestorableStore(engine, settings.directory(), clock, health);
     } catch (StoreException fault) {
-      if (fault.kind() != StoreException.Kind.CORRUPT || reasonNotToSalvage(false).isPresent()) {
+      if (fault.kind() != StoreException.Kind.CORRUPT
+          || reasonNotToSalvage(/* isUsable= */ false).isPresent()) {
         throw fault;
       }
       log.atError().addKeyValue("reason", fault.finding()).log("The database is corrupt");
@@ -100,7 +102,7 @@ public final class SelfRepair implements AutoCloseable {
 
   public void start(RestorableStore store) {
     Future<?> _ =
-        thread.scheduleWithFixedDelay(
+        executor.scheduleWithFixedDelay(
             FatalErrors.reporting(() -> check(store)),
             POLL_SECONDS,
             POLL_SECONDS,
@@ -186,7 +188,7 @@ public final class SelfRepair implements AutoCloseable {
   private boolean salvage(Runnable beforeReplacing) {
     log.warn("Salvaging the readable records; the rest will be rebuilt from the other replicas");
     showStatus("salvaging the readable records");
-    rows = 0;
+    salvagedRows = 0;
     try {
       Salvage.Outcome outcome =
           new Salvage(engine, settings, clock.now(), this::countRow).inPlace(beforeReplacing);
@@ -194,7 +196,7 @@ public final class SelfRepair implements AutoCloseable {
       mayHaveDamagedFiles = true;
       lastOutcome = "it is corrupt again after a repair, so check the disk";
       log.atWarn()
-          .addKeyValue("rows", rows)
+          .addKeyValue("rows", salvagedRows)
           .addKeyValue(
               "report", outcome.reportFile().map(Path::toString).orElse("no damage was found"))
           .log("The salvage is complete; check the disk");
@@ -210,12 +212,12 @@ public final class SelfRepair implements AutoCloseable {
   }
 
   private void countRow() {
-    if (thread.isShutdown()) {
+    if (executor.isShutdown()) {
       throw new StoreException(StoreException.Kind.CLOSED, "the server is stopping");
     }
-    if (++rows % ROWS_PER_LOG_LINE == 0) {
-      showStatus("salvaging the readable records, %,d rows so far".formatted(rows));
-      log.atInfo().addKeyValue("rows", rows).log("Salvaging");
+    if (++salvagedRows % ROWS_PER_LOG_LINE == 0) {
+      showStatus("salvaging the readable records, %,d rows so far".formatted(salvagedRows));
+      log.atInfo().addKeyValue("rows", salvagedRows).log("Salvaging");
     }
   }
 
@@ -236,6 +238,6 @@ public final class SelfRepair implements AutoCloseable {
   /** Aborts a running salvage, which leaves the database unchanged. */
   @Override
   public void close() {
-    thread.close();
+    executor.close();
   }
 }

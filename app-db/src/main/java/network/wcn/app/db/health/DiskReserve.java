@@ -13,7 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link DiskBudget} of a database up to date. Thread-safe.
+ * Measures free disk space for the {@link DiskBudget}, which refuses writes early enough to leave a
+ * reserve for deletes and compactions. Thread-safe.
  *
  * <p>The disk is measured every second, and also whenever the writes since the last measurement may
  * have reached the reserve. So even fast writers overshoot by one batch at most.

@@ -25,7 +25,10 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** What {@code wcn db import} and {@code wcn db export} share: options, progress and report. */
+/**
+ * The options, progress display and report shared by {@code wcn db import} and {@code wcn db
+ * export}.
+ */
 abstract class CopyCommand implements Runnable {
   static final String ADDRESS = "PEER_ID@IP:PORT";
   static final int DEFAULT_RATE_MEGABYTES = 20;
@@ -95,7 +98,10 @@ abstract class CopyCommand implements Runnable {
     return output;
   }
 
-  /** Begins to connect to the database that {@code option} names as {@code text}. */
+  /**
+   * Begins to connect to the database at the address {@code text}, which is the value of {@code
+   * option}.
+   */
   final RemoteDatabase connect(RpcTransport transport, String option, String text) {
     try {
       return new RemoteDatabase(

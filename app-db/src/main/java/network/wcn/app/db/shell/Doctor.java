@@ -32,10 +32,10 @@ import network.wcn.app.db.settings.DatabaseSettings;
  * @see "docs/operate/troubleshooting.md"
  */
 public final class Doctor {
-  private static final int CORES = 8;
-  private static final int MEMORY_GIGABYTES = 16;
-  private static final double DISK_GIGABYTES = 200;
-  private static final int SYNCS = 21;
+  private static final int RECOMMENDED_CORES = 8;
+  private static final int RECOMMENDED_MEMORY_GIGABYTES = 16;
+  private static final double RECOMMENDED_DISK_GIGABYTES = 200;
+  private static final int SYNC_SAMPLES = 21;
   private static final double SLOW_SYNC_MILLIS = 10;
   private static final double GIGABYTE = 1e9;
 
@@ -49,7 +49,7 @@ public final class Doctor {
   static Checkup examine(Environment in, DatabaseSettings settings) {
     Doctor doctor = new Doctor();
     MachineChecks machineChecks = new MachineChecks(doctor.checkup);
-    machineChecks.checkMachine(CORES, MEMORY_GIGABYTES);
+    machineChecks.checkMachine(RECOMMENDED_CORES, RECOMMENDED_MEMORY_GIGABYTES);
     if (machineChecks.checkSettings(in)) {
       CommonSettings server = settings.common();
       boolean isRunning =
@@ -71,7 +71,9 @@ public final class Doctor {
     return doctor.checkup;
   }
 
-  /** Adds whether the server on this port has found corruption or a full disk, if it is running. */
+  /**
+   * If a server is running on this port, checks that it reports neither corruption nor a full disk.
+   */
   public static void examineServer(Checkup checkup, int metricsPort) {
     HttpPage.getLocal(metricsPort, "/health/ready", HttpPage.TIMEOUT)
         .flatMap(Doctor::json)
@@ -138,7 +140,8 @@ public final class Doctor {
       FileStore disk = Files.getFileStore(existingDirectory);
       double size = disk.getTotalSpace() / GIGABYTE;
       double free = disk.getUsableSpace() / GIGABYTE;
-      checkup.recommend("disk", size >= DISK_GIGABYTES, gigabytes(size), "200 GB are recommended");
+      checkup.recommend(
+          "disk", size >= RECOMMENDED_DISK_GIGABYTES, gigabytes(size), "200 GB are recommended");
       checkup.recommend(
           "free disk space",
           free >= MIN_FREE_FRACTION * size,
@@ -158,9 +161,9 @@ public final class Doctor {
   /** Returns the median fsync latency in milliseconds. */
   private static double medianSyncMillis(Path directory) throws IOException {
     Path file = Files.createTempFile(directory, ".doctor-", "");
-    long[] nanos = new long[SYNCS];
+    long[] nanos = new long[SYNC_SAMPLES];
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      for (int i = 0; i < SYNCS; i++) {
+      for (int i = 0; i < SYNC_SAMPLES; i++) {
         long startNanos = System.nanoTime();
         channel.write(ByteBuffer.allocate(4096));
         channel.force(false);
@@ -170,7 +173,7 @@ public final class Doctor {
       Files.deleteIfExists(file);
     }
     Arrays.sort(nanos);
-    return nanos[SYNCS / 2] / 1e6;
+    return nanos[SYNC_SAMPLES / 2] / 1e6;
   }
 
   private void checkBackups(BackupSettings settings, Path database) {

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code wcn db switch}: replaces a database of the reference by ours, or back, while it serves.
+ * {@code wcn db switch}: moves an operator from the reference implementation's database to a
+ * wcn-java database, or back, without downtime.
  */
 @Command(
     name = "switch",
@@ -31,7 +32,8 @@ import picocli.CommandLine.Parameters;
     })
 final class SwitchCommand extends CommandGroup {
   private static final Duration SERVER_TIMEOUT = Duration.ofSeconds(30);
-  private static final String REFERENCE = "The running database of the reference implementation.";
+  private static final String ADDRESS_HELP =
+      "The running database of the reference implementation.";
 
   @Command(
       name = "from",
@@ -39,7 +41,7 @@ final class SwitchCommand extends CommandGroup {
           "Makes the empty wcn-java database forward all requests to a database of the"
               + " reference implementation.")
   void from(
-      @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
+      @Parameters(paramLabel = CopyCommand.ADDRESS, description = ADDRESS_HELP) String address,
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
     prepare(Action.FROM, address, options, output);
@@ -52,7 +54,7 @@ final class SwitchCommand extends CommandGroup {
       description =
           "Selects the empty database of the reference implementation that will replace the wcn-java database.")
   void to(
-      @Parameters(paramLabel = CopyCommand.ADDRESS, description = REFERENCE) String address,
+      @Parameters(paramLabel = CopyCommand.ADDRESS, description = ADDRESS_HELP) String address,
       @Mixin DatabaseOptions options,
       @Mixin Output output) {
     prepare(Action.TO, address, options, output);
@@ -89,13 +91,15 @@ final class SwitchCommand extends CommandGroup {
     SwitchRequest request =
         new SwitchRequest(Action.COPY, "", rateMegabytes * CopyCommand.MEGABYTE);
     CopyProgressText progress = new CopyProgressText(Ticker.system());
-    SwitchStatus end =
-        output.progress().during(_ -> progress.text(), () -> follow(server, request, progress));
-    SwitchState state = end.state();
+    SwitchStatus finalStatus =
+        output
+            .progress()
+            .during(_ -> progress.text(), () -> copyAndWait(server, request, progress));
+    SwitchState state = finalStatus.state();
     if (state == null || state.phase() != Phase.COMPLETE) {
       throw new CommandException("the copy was cancelled; the old database keeps serving");
     }
-    output.answer(json(end));
+    output.answer(json(finalStatus));
     output.printText(
         state.direction() == SwitchState.Direction.FROM_REFERENCE
             ? "The wcn-java database has taken over. Stop the old one."
@@ -107,7 +111,7 @@ final class SwitchCommand extends CommandGroup {
    * Starts the copy, and polls until it ends. The server answers once a second, which paces this
    * loop.
    */
-  private static SwitchStatus follow(
+  private static SwitchStatus copyAndWait(
       SwitchRequests server, SwitchRequest request, CopyProgressText progress) {
     SwitchStatus status = ask(server, request).orThrow();
     while (status.has(Phase.COPYING)) {
@@ -149,9 +153,9 @@ final class SwitchCommand extends CommandGroup {
     JsonObject json =
         new JsonObject()
             .put("complete", status.has(Phase.COMPLETE))
-            .put("phase", state == null ? "none" : word(state.phase()));
+            .put("phase", state == null ? "none" : lowerCaseName(state.phase()));
     if (state != null) {
-      json.put("direction", word(state.direction()));
+      json.put("direction", lowerCaseName(state.direction()));
     }
     DatabaseCopy.Status copy = status.copy();
     if (copy != null) {
@@ -165,7 +169,7 @@ final class SwitchCommand extends CommandGroup {
     return json;
   }
 
-  private static String word(Enum<?> constant) {
+  private static String lowerCaseName(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT);
   }
 }

@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the release whose formats a database may write in the file {@code FINALIZED}, such as
- * {@code {"format":1,"release":"0.7.0"}}. Earlier releases have to read the file, so members may be
- * added but none may change. Thread-safe.
+ * Persists the finalized release, which determines the storage formats that a database may write.
+ * The file {@code FINALIZED} holds JSON such as {@code {"format":1,"release":"0.7.0"}}. Earlier
+ * releases have to read the file, so fields may be added but none may change. Thread-safe.
  */
 public final class FinalizedFile {
   private static final String NAME = "FINALIZED";

@@ -42,7 +42,10 @@ public final class IdentityFile {
   /** The format version that this release writes, and the newest that it can read. */
   private static final int FORMAT = 1;
 
-  /** The version of the member {@code witnessed}, which 0.4.0 ignores. */
+  /**
+   * The format version of the JSON field {@code witnessed}, which holds the operators' saved
+   * heartbeats. Release 0.4.0 ignores that field.
+   */
   private static final int WITNESSED_FORMAT = 1;
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -52,7 +55,7 @@ public final class IdentityFile {
 
   /** The result of reading the file. */
   public sealed interface Content {
-    /** The directory is new, or of an earlier release. */
+    /** The directory is new, or an earlier release created it. */
     record Absent() implements Content {}
 
     record Damaged(String reason) implements Content {}
@@ -105,7 +108,7 @@ public final class IdentityFile {
     Files.deleteIfExists(partial);
     Files.createFile(partial);
     ObjectNode root = encode(identity);
-    root.set("file", describe(partial));
+    root.set("file", fingerprintOf(partial));
     Files.writeString(partial, root + "\n");
     // Make the two times differ, or createdAt() would treat the creation time as missing.
     Files.setLastModifiedTime(
@@ -115,23 +118,23 @@ public final class IdentityFile {
     FileTree.sync(directory);
   }
 
-  private static ObjectNode describe(Path newFile) throws IOException {
-    ObjectNode description = JSON.createObjectNode().put("inode", inodeOf(newFile));
+  private static ObjectNode fingerprintOf(Path newFile) throws IOException {
+    ObjectNode fingerprint = JSON.createObjectNode().put("inode", inodeOf(newFile));
     Files.setLastModifiedTime(newFile, FileTime.fromMillis(0));
-    createdAt(newFile).ifPresent(time -> description.put("created_at", time));
-    return description;
+    createdAt(newFile).ifPresent(time -> fingerprint.put("created_at", time));
+    return fingerprint;
   }
 
   /**
-   * Returns whether the file is the one that {@code description} was made from. Prefers the
+   * Returns whether the file is the one that {@code fingerprint} was made from. Prefers the
    * creation time, because inode numbers are reused, but another kernel or container may hide that
    * time.
    */
-  private boolean isOriginalFile(JsonNode description) throws IOException {
-    Optional<String> createdAt = createdAt(file).filter(_ -> description.has("created_at"));
+  private boolean isOriginalFile(JsonNode fingerprint) throws IOException {
+    Optional<String> createdAt = createdAt(file).filter(_ -> fingerprint.has("created_at"));
     return createdAt.isPresent()
-        ? createdAt.get().equals(description.get("created_at").asText())
-        : inodeOf(file).equals(description.required("inode").asText());
+        ? createdAt.get().equals(fingerprint.get("created_at").asText())
+        : inodeOf(file).equals(fingerprint.required("inode").asText());
   }
 
   /**
@@ -166,9 +169,9 @@ public final class IdentityFile {
   private static void putWitnessed(ObjectNode object, Witnessed witnessed) {
     object.put("format", WITNESSED_FORMAT).put("at", witnessed.atUnixSeconds());
     ObjectNode operators = object.putObject("operators");
-    for (Announcement known : witnessed.operators()) {
-      ArrayNode heartbeats = operators.putArray(known.operator().toString());
-      for (Heartbeat heartbeat : known.heartbeats()) {
+    for (Announcement announcement : witnessed.operators()) {
+      ArrayNode heartbeats = operators.putArray(announcement.operator().toString());
+      for (Heartbeat heartbeat : announcement.heartbeats()) {
         heartbeats
             .addArray()
             .add(heartbeat.run())
@@ -189,17 +192,19 @@ public final class IdentityFile {
     List<Announcement> operators = new ArrayList<>();
     for (Map.Entry<String, JsonNode> operator : object.required("operators").properties()) {
       List<Heartbeat> heartbeats = new ArrayList<>();
-      for (JsonNode each : operator.getValue()) {
+      for (JsonNode fields : operator.getValue()) {
         heartbeats.add(
             new Heartbeat(
-                each.required(0).asLong(), each.required(1).asLong(), each.required(2).asLong()));
+                fields.required(0).asLong(),
+                fields.required(1).asLong(),
+                fields.required(2).asLong()));
       }
       operators.add(new Announcement(OperatorId.parse(operator.getKey()), heartbeats));
     }
     return new Witnessed(object.required("at").asLong(), operators);
   }
 
-  /** Adds an owner to a JSON object: of this file, or of a backup's manifest. */
+  /** Adds an owner to a the JSON object of an identity file or a backup's manifest. */
   public static void putOwner(ObjectNode object, DirectoryOwner owner) {
     object.put("network", owner.network().toString()).put("operator", owner.operator().toString());
   }
@@ -207,7 +212,7 @@ public final class IdentityFile {
   /**
    * Returns the owner that {@link #putOwner} has added, if any.
    *
-   * @throws IllegalArgumentException if that cannot be read
+   * @throws IllegalArgumentException if the owner is malformed
    */
   public static Optional<DirectoryOwner> ownerIn(JsonNode object) {
     if (!object.has("network") && !object.has("operator")) {

@@ -36,11 +36,11 @@ import org.slf4j.LoggerFactory;
  *  MISSING.state  the name of its {@link ReplicaPhase}; needed only for NEW and RELEASED
  *  MISSING.since  detects a lost or outdated copy of the two files above, see {@link LatestLoss}
  *  DROPPED        the shards that it has deleted, see {@link DroppedShardsFile}
- *  RELEASE        the operator's request to a running server, see {@link #requestRelease}
+ *  RELEASE        asks a running server to force it online, see {@link #requestRelease}
  * </pre>
  *
- * <p>A directory is complete if it has records, but neither {@code MISSING} nor any of the files
- * that are written after it. Such a directory comes from the first release.
+ * <p>The first release of wcn-java wrote none of these files. So a directory counts as complete if
+ * it has records, but no sign that it ever had a {@code MISSING} file (see {@link #existsIn}).
  */
 public final class MissingShardsFile {
   private static final Logger log = LoggerFactory.getLogger(MissingShardsFile.class);
@@ -63,18 +63,18 @@ public final class MissingShardsFile {
   /**
    * Reads the files in {@code directory}. That does not count as using the database.
    *
-   * @param firstReleaseUsedAt when the database was last in use, in Unix seconds, if it holds
-   *     records and {@link #existsIn} is false
+   * @param legacyLastUse when the database was last in use, in Unix seconds, if it holds records
+   *     and {@link #existsIn} is false
    */
-  MissingShardsFile(Path directory, WallClock clock, OptionalLong firstReleaseUsedAt) {
+  MissingShardsFile(Path directory, WallClock clock, OptionalLong legacyLastUse) {
     this.directory = directory;
     this.clock = clock;
-    if (existsIn(directory) || (firstReleaseUsedAt.isPresent() && wasIncomplete())) {
+    if (existsIn(directory) || (legacyLastUse.isPresent() && wasIncomplete())) {
       replica = read();
     } else {
-      long usedAt = firstReleaseUsedAt.orElse(clock.unixSeconds());
+      long usedAt = legacyLastUse.orElse(clock.unixSeconds());
       replica =
-          firstReleaseUsedAt.isPresent()
+          legacyLastUse.isPresent()
               ? Replica.lacking(MissingShards.NONE)
               : Replica.created(clock.unixMicros());
       // Save before the first record is written. Records without this file would look like
@@ -138,22 +138,22 @@ public final class MissingShardsFile {
     Path file = directory.resolve(SHARDS_FILE);
     long now = clock.unixMicros();
     try {
-      Optional<LatestLoss> latest = LatestLoss.in(directory);
-      Replica lost =
-          Replica.lacking(MissingShards.all(latest.map(LatestLoss::since).orElse(0L)))
+      Optional<LatestLoss> latestLoss = LatestLoss.in(directory);
+      Replica withAllShardsMissing =
+          Replica.lacking(MissingShards.all(latestLoss.map(LatestLoss::since).orElse(0L)))
               .on(new ReplicaEvent.Lost(now));
       if (isMarked(directory)) {
         log.info("The database was restored or has lost data: it may lack records of every shard");
-        return lost;
+        return withAllShardsMissing;
       }
       if (!Files.exists(file) || Files.size(file) != Long.BYTES + MissingShards.SIZE_BYTES) {
         LossCheck.report(file + " is missing or damaged");
-        return lost;
+        return withAllShardsMissing;
       }
       Optional<DroppedShards> dropped = DroppedShardsFile.read(directory);
       if (dropped.isEmpty()) {
         LossCheck.report(directory.resolve(DroppedShardsFile.NAME) + " is damaged");
-        return lost;
+        return withAllShardsMissing;
       }
       Bytes content = Bytes.wrap(Files.readAllBytes(file));
       Replica saved =
@@ -161,7 +161,9 @@ public final class MissingShardsFile {
               readState(),
               MissingShards.fromBytes(content.slice(Long.BYTES, content.size())),
               dropped.get());
-      if (latest.map(loss -> loss.isLaterThan(saved)).orElse(LatestLoss.existsIn(directory))) {
+      boolean mayBeOutdated =
+          latestLoss.map(loss -> loss.isLaterThan(saved)).orElse(LatestLoss.existsIn(directory));
+      if (mayBeOutdated) {
         LossCheck.report(
             file
                 + " or "
@@ -169,7 +171,7 @@ public final class MissingShardsFile {
                 + " is an older copy, or "
                 + LatestLoss.NAME
                 + " is damaged");
-        return lost;
+        return withAllShardsMissing;
       }
       return saved;
     } catch (IOException | RuntimeException e) {
@@ -209,8 +211,8 @@ public final class MissingShardsFile {
   }
 
   /** Merges the missing shards that a node of the operator reports, and returns the updated set. */
-  public synchronized MissingShards merge(MissingShards known) {
-    change(replica.on(new ReplicaEvent.RebuildReported(known)));
+  public synchronized MissingShards merge(MissingShards reported) {
+    change(replica.on(new ReplicaEvent.RebuildReported(reported)));
     return missingShards();
   }
 

@@ -21,9 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a database's {@link ReferenceOrigin} in the file {@code ORIGIN}: the format number 1 as a
- * byte, the time in 8 bytes, the bitmap of shards, and the XXH3-64 of the preceding bytes. A
- * database that has never copied from the reference has no such file. Thread-safe.
+ * Persists which shards were recently copied from the reference implementation, and so may lack
+ * tombstones (see {@link ReferenceOrigin}).
+ *
+ * <p>The file {@code ORIGIN} holds the format number 1 as a byte, the time in 8 bytes, the bitmap
+ * of shards, and the XXH3-64 of the preceding bytes. A database that has never copied from the
+ * reference has no such file. Thread-safe.
  */
 @Singleton
 public final class OriginFile {
@@ -70,8 +73,8 @@ public final class OriginFile {
 
   /** Returns how many shards may lack tombstones now. */
   public int recentShardCount() {
-    ReferenceOrigin now = origin;
-    return now.isRecent(clock.unixSeconds()) ? now.shards().count() : 0;
+    ReferenceOrigin current = origin;
+    return current.isRecent(clock.unixSeconds()) ? current.shards().count() : 0;
   }
 
   /** Adds the shards of an import. */

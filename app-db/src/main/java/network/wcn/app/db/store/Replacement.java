@@ -57,7 +57,7 @@ public final class Replacement implements AutoCloseable {
   private static final String MISSING = "MISSING";
 
   private final Path database;
-  private final String time;
+  private final String directorySuffix;
   private final String stagingName;
 
   /**
@@ -76,7 +76,7 @@ public final class Replacement implements AutoCloseable {
       throws IOException {
     this.database = database;
     this.stagingName = stagingName;
-    this.time = now.toString().replace(':', '-').replace('.', '-') + suffix;
+    this.directorySuffix = now.toString().replace(':', '-').replace('.', '-') + suffix;
     Files.createDirectories(database);
     requireMovable(database.resolve(DATA));
     // Removes the staging directory of an interrupted attempt.
@@ -102,12 +102,12 @@ public final class Replacement implements AutoCloseable {
 
   /** Returns where the old database is kept afterwards. */
   public Path replaced() {
-    return database.resolve(REPLACED + time);
+    return database.resolve(REPLACED + directorySuffix);
   }
 
   /** Commits the replacement. The new database must be on stable storage. */
   public void commit() throws IOException {
-    move(stagingDirectory(), database.resolve(RESTORED + time));
+    move(stagingDirectory(), database.resolve(RESTORED + directorySuffix));
     FileTree.sync(database);
   }
 
@@ -122,7 +122,7 @@ public final class Replacement implements AutoCloseable {
     finish(database);
     Path replaced = replaced();
     if (Files.exists(replaced)) {
-      String undone = time + "-undone";
+      String undone = directorySuffix + "-undone";
       move(replaced, database.resolve(RESTORED + undone));
       finish(database);
       FileTree.remove(database.resolve(REPLACED + undone));
@@ -148,7 +148,7 @@ public final class Replacement implements AutoCloseable {
     FileTree.remove(database.resolve(SALVAGING));
     for (String restored : directoriesIn(database, RESTORED)) {
       String replaced = REPLACED + restored.substring(RESTORED.length());
-      exchange(database, database.resolve(restored), database.resolve(replaced));
+      swapFiles(database, database.resolve(restored), database.resolve(replaced));
     }
   }
 
@@ -156,7 +156,7 @@ public final class Replacement implements AutoCloseable {
    * Moves the new files into place. Can be repeated after a crash at any point, because each file
    * stays in {@code restored} until it is moved into place.
    */
-  private static void exchange(Path database, Path restored, Path replaced) throws IOException {
+  private static void swapFiles(Path database, Path restored, Path replaced) throws IOException {
     Files.createDirectories(replaced);
     Files.deleteIfExists(restored.resolve(StoreDirectory.LOCK_FILE));
     if (Files.exists(restored.resolve(FORMAT))) {
@@ -179,16 +179,14 @@ public final class Replacement implements AutoCloseable {
     move(restored.resolve(name), database.resolve(name));
   }
 
-  /**
-   * Moves {@code place} into {@code replaced} under an unused name, even if it is a broken link.
-   */
-  private static void setAside(Path place, Path replaced) throws IOException {
-    if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
-      Path kept = replaced.resolve(place.getFileName());
-      for (int copy = 2; Files.exists(kept, LinkOption.NOFOLLOW_LINKS); copy++) {
-        kept = replaced.resolve(place.getFileName() + "." + copy);
+  /** Moves {@code file} into {@code replaced} under an unused name, even if it is a broken link. */
+  private static void setAside(Path file, Path replaced) throws IOException {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+      Path destination = replaced.resolve(file.getFileName());
+      for (int copy = 2; Files.exists(destination, LinkOption.NOFOLLOW_LINKS); copy++) {
+        destination = replaced.resolve(file.getFileName() + "." + copy);
       }
-      move(place, kept);
+      move(file, destination);
     }
   }
 

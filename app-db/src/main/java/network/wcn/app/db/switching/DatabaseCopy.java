@@ -19,7 +19,8 @@ import network.wcn.port.storage.Merge;
 import network.wcn.port.time.WallClock;
 
 /**
- * Copies one database into another, in the passes that {@link CopyProgress} describes.
+ * Copies one database into another, in three passes: a bulk copy while the source serves, a
+ * catch-up once it is idle, and a final comparison. See {@link CopyProgress}.
  *
  * <p>A pass proceeds in steps, each of which covers a range of shards. Steps are idempotent, so a
  * failed step is retried, and a copy that was killed resumes from its last checkpoint. The source
@@ -137,7 +138,7 @@ public final class DatabaseCopy {
    * afterwards.
    */
   void prepareForDualWrites() {
-    save(Phase.CATCH_UP, 0);
+    saveCheckpoint(Phase.CATCH_UP, 0);
   }
 
   /**
@@ -173,7 +174,7 @@ public final class DatabaseCopy {
 
   /** Lets the target serve in the place of the source. */
   void markComplete() {
-    save(Phase.COMPLETE, ShardId.COUNT);
+    saveCheckpoint(Phase.COMPLETE, ShardId.COUNT);
   }
 
   private static CopyCounts summary(CopyCounts changes, CopyCounts compared) {
@@ -186,18 +187,18 @@ public final class DatabaseCopy {
   }
 
   private CopyCounts copy(Phase phase, String pass, RangeMirror.Comparison comparison) {
-    int firstShard = progress().map(saved -> saved.firstShardOf(phase)).orElse(0);
-    save(phase, firstShard);
+    int firstShard = readProgress().map(saved -> saved.firstShardOf(phase)).orElse(0);
+    saveCheckpoint(phase, firstShard);
     CopyCounts counts = CopyCounts.NONE;
     listener.accept(new Status(pass, firstShard, firstShard, counts));
     for (CopyStep step = new CopyStep(firstShard, settings.shardsPerStep()); step.exists(); ) {
-      CopyCounts done = run(step, comparison, target::write);
-      counts = counts.plus(done);
-      if (done.bytes() > 0 || step.end() == ShardId.COUNT) {
-        save(phase, step.end());
+      CopyCounts stepCounts = runStep(step, comparison, target::write);
+      counts = counts.plus(stepCounts);
+      if (stepCounts.bytes() > 0 || step.end() == ShardId.COUNT) {
+        saveCheckpoint(phase, step.end());
       }
       listener.accept(new Status(pass, firstShard, step.end(), counts));
-      step = step.next(done.bytes());
+      step = step.next(stepCounts.bytes());
     }
     return counts;
   }
@@ -207,26 +208,26 @@ public final class DatabaseCopy {
     CopyCounts counts = CopyCounts.NONE;
     listener.accept(new Status(pass, 0, 0, counts));
     for (CopyStep step = new CopyStep(0, settings.shardsPerStep()); step.exists(); ) {
-      CopyCounts done = run(step, comparison, _ -> {});
-      counts = counts.plus(done);
+      CopyCounts stepCounts = runStep(step, comparison, _ -> {});
+      counts = counts.plus(stepCounts);
       if (counts.changes() > 0) {
-        save(Phase.CATCH_UP, 0);
+        saveCheckpoint(Phase.CATCH_UP, 0);
         throw new CopyException(CopyException.Kind.SOURCE_CHANGED, messageIfChanged);
       }
       listener.accept(new Status(pass, 0, step.end(), counts));
-      step = step.next(done.bytes());
+      step = step.next(stepCounts.bytes());
     }
     return counts;
   }
 
-  private CopyCounts run(
+  private CopyCounts runStep(
       CopyStep step, RangeMirror.Comparison comparison, Consumer<List<Merge>> corrections) {
     return retry.executeSupplier(() ->
         new RangeMirror(comparison, corrections, settings.pace(), clock.unixSeconds())
             .run(source, target, step.range()));
   }
 
-  private void save(Phase phase, int nextShard) {
+  private void saveCheckpoint(Phase phase, int nextShard) {
     CopyProgress progress = new CopyProgress(phase, nextShard, clock.unixSeconds());
     retry.executeRunnable(() -> target.save(new Checkpoint(source.name(), progress)));
   }
@@ -236,7 +237,7 @@ public final class DatabaseCopy {
    * neither empty nor an unfinished copy of this source, because the copy deletes records that the
    * source lacks.
    */
-  private Optional<CopyProgress> progress() {
+  private Optional<CopyProgress> readProgress() {
     Optional<Checkpoint> checkpoint = retry.executeSupplier(target::checkpoint);
     if (checkpoint.isEmpty()) {
       if (!target.isEmpty()) {

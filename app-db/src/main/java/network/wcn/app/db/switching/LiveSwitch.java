@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Switches between a database of the reference and this one without downtime, by moving through the
- * phases of {@link SwitchState}. A switch from the reference to this database ({@code ours}) is an
- * <em>import</em>.
+ * Moves an operator's data between the reference implementation's database and this one without
+ * downtime, by moving through the phases of {@link SwitchState}. A switch from the reference to
+ * this database ({@code local}) is an <em>import</em>.
  *
  * <p>Each phase is saved before requests are routed by it, so a switch resumes after a restart. A
  * dedicated thread copies the records while writes go to both databases. A copy that fails or is
@@ -36,7 +36,7 @@ public final class LiveSwitch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LiveSwitch.class);
 
   private final Path directory;
-  private final LocalDatabase ours;
+  private final LocalDatabase local;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
   private final Consumer<ReferenceOrigin> onImport;
   private final Settings settings;
@@ -68,7 +68,9 @@ public final class LiveSwitch implements AutoCloseable {
     }
   }
 
-  /** Where requests go now. */
+  /**
+   * The switch's state, which decides where requests go, and the connection to the other database.
+   */
   public record Route(SwitchState state, RemoteDatabase reference) {}
 
   private record Session(SwitchFile file, Route route) {
@@ -82,19 +84,19 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   /**
-   * Prepares to switch {@code ours}, which is in {@code directory}; call {@link #resume} next.
+   * Prepares to switch {@code local}, which is in {@code directory}; call {@link #resume} next.
    *
    * @param onImport called for a complete import, before the database serves reads from it
    */
   public LiveSwitch(
       Path directory,
-      LocalDatabase ours,
+      LocalDatabase local,
       Function<DatabaseAddress, RemoteDatabase> dialer,
       Consumer<ReferenceOrigin> onImport,
       Settings settings,
       WallClock clock) {
     this.directory = directory;
-    this.ours = ours;
+    this.local = local;
     this.dialer = dialer;
     this.onImport = onImport;
     this.settings = settings;
@@ -146,7 +148,7 @@ public final class LiveSwitch implements AutoCloseable {
   @CanIgnoreReturnValue
   private boolean reportImport() {
     Optional<CopyProgress> imported =
-        ours.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
+        local.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
     imported.map(CopyProgress::origin).ifPresent(onImport);
     return imported.isPresent();
   }
@@ -184,9 +186,9 @@ public final class LiveSwitch implements AutoCloseable {
       throw wrongStep("another switch is under way; see \"wcn db switch status\"");
     }
     if (direction == Direction.TO_REFERENCE) {
-      ours.requireComplete();
-    } else if (underWay.isEmpty() && (ours.checkpoint().isPresent() || ours.hasClientRecords())) {
-      throw DatabaseCopy.wrongTarget(ours, "is not empty");
+      local.requireComplete();
+    } else if (underWay.isEmpty() && (local.checkpoint().isPresent() || local.hasClientRecords())) {
+      throw DatabaseCopy.wrongTarget(local, "is not empty");
     }
     DatabaseAddress other = DatabaseAddress.parse(address);
     RemoteDatabase reference = dialer.apply(other);
@@ -197,9 +199,11 @@ public final class LiveSwitch implements AutoCloseable {
             other + " is a database of wcn-java, not one of the reference. Nothing was changed");
       }
       if (direction == Direction.TO_REFERENCE) {
-        requireUnused(reference);
+        requireEmpty(reference);
       }
-      enter(new SwitchFile(prepared, other, 0, 0), reference);
+      saveAndEnter(
+          new SwitchFile(prepared, other, /* bytesPerSecond= */ 0, /* missingSince= */ 0),
+          reference);
     } catch (RuntimeException e) {
       reference.close();
       throw e;
@@ -213,7 +217,7 @@ public final class LiveSwitch implements AutoCloseable {
    * Refuses a target with records, because records left by an earlier copy may have been deleted
    * from the source since.
    */
-  private static void requireUnused(RemoteDatabase target) {
+  private static void requireEmpty(RemoteDatabase target) {
     if (!target.isEmpty()) {
       throw DatabaseCopy.wrongTarget(target, "is not empty");
     }
@@ -229,20 +233,20 @@ public final class LiveSwitch implements AutoCloseable {
     }
     copyEnded.join();
     if (prepared.file().isImport()) {
-      ours.clear();
+      local.clear();
     } else {
-      ours.requireComplete();
-      requireUnused(prepared.reference());
+      local.requireComplete();
+      requireEmpty(prepared.reference());
     }
     SwitchFile before = prepared.file();
     newCopy(prepared).prepareForDualWrites();
     startCopy(
-        enter(
+        saveAndEnter(
             new SwitchFile(
                 before.state().withPhase(Phase.COPYING),
                 before.reference(),
                 bytesPerSecond,
-                ours.missingSince()),
+                local.missingSince()),
             prepared.reference()));
   }
 
@@ -255,7 +259,7 @@ public final class LiveSwitch implements AutoCloseable {
               : "the new database has taken over. To go back, switch again into an empty one");
     }
     if (current.file().isImport()) {
-      enter(current.file().withPhase(Phase.PREPARED), current.reference());
+      saveAndEnter(current.file().withPhase(Phase.PREPARED), current.reference());
     } else {
       SwitchFile.removeFrom(directory);
       failure = null;
@@ -265,7 +269,7 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   /** Saves {@code next}, and only then routes requests by it. */
-  private synchronized Session enter(SwitchFile next, RemoteDatabase reference) {
+  private synchronized Session saveAndEnter(SwitchFile next, RemoteDatabase reference) {
     next.saveIn(directory);
     failure = null;
     if (next.state().phase() != Phase.COMPLETE) {
@@ -288,8 +292,8 @@ public final class LiveSwitch implements AutoCloseable {
   private DatabaseCopy newCopy(Session copying) {
     boolean isImport = copying.file().isImport();
     return new DatabaseCopy(
-        isImport ? copying.reference() : ours,
-        isImport ? ours : copying.reference(),
+        isImport ? copying.reference() : local,
+        isImport ? local : copying.reference(),
         new DatabaseCopy.Settings(
             settings.shardsPerStep(),
             settings.firstRetryDelay(),
@@ -299,20 +303,20 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private synchronized void updateProgress(Session copying, DatabaseCopy.Status status) {
-    requireValid(copying);
+    requireCopyMayContinue(copying);
     progress = status;
   }
 
-  private void requireValid(Session copying) {
+  private void requireCopyMayContinue(Session copying) {
     if (!copying.equals(session)) {
       throw new CancellationException("the copy was cancelled");
     }
     // Verification can miss data lost during the copy (a lost deletion, or a loss in
     // shards that were already compared), so abort on any loss.
-    if (copying.file().isImport() && copying.file().missingSince() != ours.missingSince()) {
+    if (copying.file().isImport() && copying.file().missingSince() != local.missingSince()) {
       throw new CopyException(
           CopyException.Kind.INCOMPLETE_TARGET,
-          ours.name() + " may have lost records during the copy; the log says why. Copy again");
+          local.name() + " may have lost records during the copy; the log says why. Copy again");
     }
   }
 
@@ -328,7 +332,7 @@ public final class LiveSwitch implements AutoCloseable {
   private void runCopy(Session copying) {
     try {
       LockSupport.parkNanos(settings.drain().toNanos());
-      requireValid(copying);
+      requireCopyMayContinue(copying);
       DatabaseCopy copy = newCopy(copying);
       complete(copying, copy, copy.copyDuringDualWrites());
     } catch (RuntimeException e) {
@@ -337,7 +341,7 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private synchronized void complete(Session copying, DatabaseCopy copy, CopyCounts counts) {
-    requireValid(copying);
+    requireCopyMayContinue(copying);
     progress = DatabaseCopy.Status.finished(counts);
     SwitchFile complete = copying.file().withPhase(Phase.COMPLETE);
     if (complete.isImport()) {
@@ -348,9 +352,9 @@ public final class LiveSwitch implements AutoCloseable {
       copying.reference().close();
       SwitchFile.removeFrom(directory);
     } else {
-      ours.requireComplete();
+      local.requireComplete();
       copy.markComplete();
-      enter(complete, copying.reference());
+      saveAndEnter(complete, copying.reference());
     }
   }
 
@@ -362,7 +366,7 @@ public final class LiveSwitch implements AutoCloseable {
         .setCause(why)
         .log("The copy of the switch failed; the old database keeps serving");
     try {
-      enter(copying.file().withPhase(Phase.PREPARED), copying.reference());
+      saveAndEnter(copying.file().withPhase(Phase.PREPARED), copying.reference());
     } catch (RuntimeException e) {
       log.error("The switch cannot be rolled back, so writes still go to both databases", e);
     }
@@ -378,7 +382,7 @@ public final class LiveSwitch implements AutoCloseable {
       last.reference().close();
       if (last.phase() == Phase.COMPLETE && !last.file().isImport()) {
         // Our records are outdated. If the SWITCH file were removed, a server would serve them.
-        ours.markIncomplete();
+        local.markIncomplete();
       }
     }
   }

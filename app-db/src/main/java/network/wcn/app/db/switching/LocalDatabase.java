@@ -14,7 +14,7 @@ import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
 
-/** A directory of ours that this process has open, as one side of a copy. */
+/** A wcn-java database that this process has open, as the source or the target of a copy. */
 public final class LocalDatabase implements CopyTarget {
   private final RestorableStore store;
   private final Path directory;

@@ -83,7 +83,7 @@ final class RangeMirror {
 
   private void compare(RecordKey key, Optional<StoredRecord> source, Optional<StoredRecord> copy) {
     if (key.namespace().equals(Namespace.OF_NODES)) {
-      return; // Such records describe the database that holds them.
+      return; // These records are metadata of the database that holds them.
     }
     source.ifPresent(record -> count(key, record));
     switch (comparison.of(key, source, copy, nowUnixSeconds)) {

@@ -35,9 +35,11 @@ import network.wcn.wire.storage.ReadDataRequest;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
- * A running database as one side of a copy, reached by {@code read_data} and {@code write_data}.
+ * A client of a running database that is the source or the target of a copy. Records are
+ * transferred with the {@code read_data} and {@code write_data} RPCs.
  *
- * <p>Methods throw {@link LinkException} when a transfer breaks, and {@link CopyException}.
+ * <p>Methods throw {@link LinkException} when a transfer breaks, and {@link CopyException} when the
+ * database is unreachable or refuses the request.
  */
 public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   /** Long enough for the first handshake of a cold JVM beside a busy database. */
@@ -53,7 +55,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   private static final long KEYSPACE_VERSION = 0;
 
   private final DatabaseAddress address;
-  private final RpcLink link;
+  private final RpcLink transferLink;
   private final RpcLink callLink;
   private final WallClock clock;
   private final Ticker ticker;
@@ -72,7 +74,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   public RemoteDatabase(
       RpcTransport transport, DatabaseAddress address, WallClock clock, Ticker ticker) {
     this.address = address;
-    this.link = transport.dial(address.target(), linkSettings(Priority.LOW));
+    this.transferLink = transport.dial(address.target(), linkSettings(Priority.LOW));
     this.callLink = transport.dial(address.target(), linkSettings(Priority.HIGH));
     this.clock = clock;
     this.ticker = ticker;
@@ -106,10 +108,10 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
    * an extension that only wcn-java acknowledges.
    */
   public boolean isReference() {
-    ReadDataRequest nothing =
+    ReadDataRequest emptySelection =
         new ReadDataRequest(0, 0, KEYSPACE_VERSION, Optional.of(ShardSet.EMPTY));
     try (RemoteCursor cursor = new RemoteCursor(open(StorageMethod.READ_DATA), address)) {
-      return !cursor.begin(nothing).isSelective();
+      return !cursor.begin(emptySelection).isSelective();
     }
   }
 
@@ -128,8 +130,8 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   @Override
   public void write(List<Merge> records) {
     try (FrameStream stream = open(StorageMethod.WRITE_DATA)) {
-      for (Merge each : records) {
-        stream.send(DataTransferCodec.encodeItem(DataItem.Frame.of(each.key(), each.incoming())));
+      for (Merge merge : records) {
+        stream.send(DataTransferCodec.encodeItem(DataItem.Frame.of(merge.key(), merge.incoming())));
       }
       stream.send(DataTransferCodec.encodeItem(new DataItem.Done(records.size())));
       Bytes outcome = stream.receive().orElseThrow(() -> endedEarly(address));
@@ -161,20 +163,20 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   /** Waits for both connections, or throws an exception that says why they failed. */
   public void requireReachable() {
-    Deadline end = Deadline.after(ticker, CONNECT_TIMEOUT);
-    if (!link.awaitOpen(end) || !callLink.awaitOpen(end)) {
+    Deadline deadline = Deadline.after(ticker, CONNECT_TIMEOUT);
+    if (!transferLink.awaitOpen(deadline) || !callLink.awaitOpen(deadline)) {
       throw notConnected();
     }
   }
 
   private FrameStream open(RpcMethod method) {
     requireReachable();
-    return link.open(method, Deadline.after(ticker, CONNECT_TIMEOUT));
+    return transferLink.open(method, Deadline.after(ticker, CONNECT_TIMEOUT));
   }
 
   private CopyException notConnected() {
     LinkException.Kind kind =
-        link.lastFailure().map(LinkException::kind).orElse(LinkException.Kind.CONNECT);
+        transferLink.lastFailure().map(LinkException::kind).orElse(LinkException.Kind.CONNECT);
     return switch (kind) {
       case WRONG_PEER_ID ->
           refused("has a different peer ID. Your nodes have the right one in DATABASE_PEER_ID");
@@ -210,7 +212,7 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
 
   @Override
   public void close() {
-    link.close();
+    transferLink.close();
     callLink.close();
   }
 }

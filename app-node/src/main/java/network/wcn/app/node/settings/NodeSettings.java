@@ -193,11 +193,23 @@ public record NodeSettings(
   }
 
   public ServerSettings primaryServer() {
-    return server("primary", common.primaryPort(), 2000, 1000, 10_000, Priority.HIGH);
+    return server(
+        "primary",
+        common.primaryPort(),
+        /* connections= */ 2000,
+        /* connectionsPerIp= */ 1000,
+        /* calls= */ 10_000,
+        Priority.HIGH);
   }
 
   public ServerSettings secondaryServer() {
-    return server("secondary", common.secondaryPort(), 800, 400, 1000, Priority.LOW);
+    return server(
+        "secondary",
+        common.secondaryPort(),
+        /* connections= */ 800,
+        /* connectionsPerIp= */ 400,
+        /* calls= */ 1000,
+        Priority.LOW);
   }
 
   private ServerSettings server(

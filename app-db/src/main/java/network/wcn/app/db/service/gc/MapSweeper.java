@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the {@link MapSweep}s that are listed in the database, on a background thread that sleeps
- * most of the time. A sweep that fails stays listed, and is retried.
+ * Applies writes to a whole map, such as a clear or a TTL change, to each of its fields, because GC
+ * looks at one field at a time. A background thread works through the database's list of pending
+ * {@link MapSweep}s. A sweep that fails stays in the list, and is retried.
  */
 public final class MapSweeper implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MapSweeper.class);

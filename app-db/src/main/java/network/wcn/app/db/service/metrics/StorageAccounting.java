@@ -29,9 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a {@link StorageTally} of the database, once a node has asked for a report. A background
- * thread rescans the records with a small share of one core. Writes to tracked namespaces are
- * counted at once, which costs two lookups each. Thread-safe.
+ * Measures how much each namespace stores in the database, for quotas and usage reports. Counting
+ * starts when a node first asks for a report. A background thread rescans the records with a small
+ * share of one core. Writes to tracked namespaces are counted at once, which costs two lookups
+ * each. Thread-safe.
  */
 public final class StorageAccounting implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StorageAccounting.class);
@@ -82,10 +83,10 @@ public final class StorageAccounting implements AutoCloseable {
     Thread.ofPlatform().name("usage-scan").daemon().start(this::scanUntilClosed);
   }
 
-  /** Returns the latest figures, and sets the scope of the next scan to {@code wanted}. */
-  UsageReport report(StorageTally.Scope wanted) {
-    scope = wanted;
-    return latest().top(UsageReport.MAX_LISTED, wanted.tracked()::contains);
+  /** Returns the latest figures, and sets the scope of the next scan to {@code newScope}. */
+  UsageReport report(StorageTally.Scope newScope) {
+    scope = newScope;
+    return latest().top(UsageReport.MAX_LISTED, newScope.tracked()::contains);
   }
 
   private synchronized UsageReport latest() {
@@ -110,7 +111,7 @@ public final class StorageAccounting implements AutoCloseable {
     try {
       List<StorageTally.Entry> before = entriesAt(keys);
       List<MergeResult> results = store.apply(merges);
-      replace(before, entriesAt(keys));
+      updateTallies(before, entriesAt(keys));
       return results;
     } finally {
       snapshotLock.unlock();
@@ -123,7 +124,7 @@ public final class StorageAccounting implements AutoCloseable {
         .toList();
   }
 
-  private synchronized void replace(
+  private synchronized void updateTallies(
       List<StorageTally.Entry> before, List<StorageTally.Entry> after) {
     for (StorageTally tally :
         Stream.concat(completedTally.stream(), runningTally.stream()).toList()) {

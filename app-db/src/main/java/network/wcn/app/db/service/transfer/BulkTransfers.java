@@ -127,7 +127,7 @@ public final class BulkTransfers {
             frames,
             frame ->
                 ShardPageCodec.encodePage(
-                    largeTransfers.read(() -> page(ShardPageCodec.decodeRequest(frame)))));
+                    largeTransfers.read(() -> hashPage(ShardPageCodec.decodeRequest(frame)))));
       } else if (method.equals(StorageMethod.MISSING_SHARDS)) {
         answer(frames, frame -> mergeMissingShards.apply(MissingShards.fromBytes(frame)).toBytes());
       }
@@ -157,7 +157,7 @@ public final class BulkTransfers {
    * deletion may outlive its caller. An earlier deletion has to finish before the next one does, or
    * it would delete the records that are copied afterwards.
    */
-  private synchronized void remove(ShardChange change) {
+  private synchronized void deleteShards(ShardChange change) {
     drops.note(change);
     log.atInfo().addKeyValue("shards", change.shards().count()).log("Removing shards");
     store.forget(change.shards().ranges().stream().map(PositionRange::of).toList());
@@ -169,9 +169,9 @@ public final class BulkTransfers {
       if (change.isEmpty()) {
         // The request is from a node of 0.5.0, which never reports that the operator has regained a
         // shard. So delete the records without marking the shards as moved away.
-        remove(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.fromBytes(frame)));
+        deleteShards(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.fromBytes(frame)));
       } else if (change.get().deletesRecords()) {
-        remove(change.get());
+        deleteShards(change.get());
       } else {
         drops.note(change.get());
       }
@@ -188,7 +188,7 @@ public final class BulkTransfers {
   }
 
   /** Returns hashes of a shard's records, by which nodes find replicas that differ. */
-  private ShardPage page(ShardPage.Request request) {
+  private ShardPage hashPage(ShardPage.Request request) {
     if (missing.get().shards().contains(request.shard())
         || drops.movedAway().contains(request.shard())) {
       throw new IllegalArgumentException("missing or dropped shards cannot be compared");

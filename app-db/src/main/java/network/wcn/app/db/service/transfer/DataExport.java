@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends all records of a key range, also expired and deleted ones, to a node that copies them to
- * another operator ({@code read_data}).
+ * Sends all records of a key range, including expired records and tombstones, to a node that copies
+ * them to another operator ({@code read_data}).
  *
  * @see "docs/internals/protocol.md#bulk-transfer"
  */
@@ -113,18 +113,18 @@ final class DataExport {
   private void sendRecords(Sender sender, ReadDataRequest request) {
     PositionRange requestedRange = new PositionRange(request.first(), request.last());
     if (request.among().isEmpty()) {
-      sender.sendRange(requestedRange, false);
+      sender.sendRange(requestedRange, /* isVerifiedOnly= */ false);
       return;
     }
     Map<Integer, Boolean> isBlockEmpty = new HashMap<>();
     for (ShardSet.Range shards : request.among().get().ranges()) {
       PositionRange selectedRange = PositionRange.of(shards);
       int block = shards.first().index() / BLOCK_SHARDS;
-      boolean isSkipped =
+      boolean isInEmptyBlock =
           block == shards.last().index() / BLOCK_SHARDS
               && isBlockEmpty.computeIfAbsent(
                   block, index -> largeExports.read(() -> isEmpty(index)));
-      if (!isSkipped
+      if (!isInEmptyBlock
           && requestedRange.contains(selectedRange.first())
           && requestedRange.contains(selectedRange.last())) {
         sender.sendRange(selectedRange, request.isVerifiedOnly());
@@ -146,7 +146,7 @@ final class DataExport {
     private final FrameStream frames;
     private final LargeTransfers.Permit permit = largeExports.newPermit();
     private long sentCount;
-    private long unwantedCount;
+    private long filteredOutCount;
 
     Sender(FrameStream frames) {
       this.frames = frames;
@@ -176,7 +176,7 @@ final class DataExport {
             return Optional.of(row.key());
           }
           boolean isWanted = !isVerifiedOnly || row.key().namespace().isVerified();
-          if (isWanted || ++unwantedCount % KEEP_ALIVE_RECORDS == 0) {
+          if (isWanted || ++filteredOutCount % KEEP_ALIVE_RECORDS == 0) {
             send(frames, new ReadDataMessage.Item(DataItem.Frame.of(row.key(), row.record())));
             sentCount++;
           }

@@ -21,8 +21,9 @@ import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.identity.SecretKey;
 
 /**
- * A made-up application whose records are hidden audits of one operator. It has a fresh private
- * namespace, one forwarder, and its own style of keys, typical size and TTL.
+ * Generates the records for hidden audits of one operator, so that they look like the writes of an
+ * ordinary application. Each decoy has a fresh private namespace, one forwarding operator, and its
+ * own style of keys, typical size and TTL.
  *
  * <p>All its records are read after the same delay, and it stops writing before the first read. So
  * an operator that recognizes a read learns nothing about future writes, and has already had to
@@ -100,7 +101,7 @@ final class DecoyClient {
             : new RecordKey.Single(namespace, key),
         ENCRYPTION_FORMAT.concat(
             randomBytes(typicalValueBytes + random.nextInt(typicalValueBytes))),
-        new Expiration(now.unixSeconds() + ttlSeconds + 1), // Clients round up.
+        new Expiration(now.unixSeconds() + ttlSeconds + 1), // Real clients round up too.
         now);
   }
 
@@ -110,7 +111,10 @@ final class DecoyClient {
         : pick(USUAL_TTL_SECONDS.stream().filter(ttl -> ttl >= minSeconds).toList());
   }
 
-  /** Keys have at most 64 bytes, which is the limit of the sample format. */
+  /**
+   * Returns a key generator of a random style. Keys have at most 64 bytes, which is the limit of
+   * the sample format.
+   */
   private Supplier<Bytes> drawKeyStyle() {
     String prefix = pick(KEY_PREFIXES);
     int idBytes = random.nextInt(8, 25);
@@ -123,7 +127,7 @@ final class DecoyClient {
             () -> Bytes.utf8(prefix + random.nextLong(Long.MAX_VALUE))));
   }
 
-  /** Sets the bits of version 4 and its variant, as applications' UUIDs have them. */
+  /** Returns a version 4 UUID, as an application would use. */
   private UUID randomUuid() {
     return new UUID(
         (random.nextLong() & ~0xf000L) | 0x4000L, (random.nextLong() >>> 2) | Long.MIN_VALUE);

@@ -27,8 +27,14 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.WallClock;
 
 /**
- * Plans the writes and reads of {@linkplain HiddenAudit hidden audits} for each round, and collects
- * their results for a later one. Thread-safe; no call to a node is made under its lock.
+ * Plans each round's {@linkplain HiddenAudit hidden audits}, and collects their results.
+ *
+ * <p>A hidden audit checks that an operator keeps data, without revealing that the oracle is
+ * asking. A {@link DecoyClient} writes a record through another operator (the forwarder), and reads
+ * it back after a random delay. Unanswered calls count as {@link AuditStrikes} against the audited
+ * operator.
+ *
+ * <p>Thread-safe. No node is called while this object's lock is held.
  */
 final class HiddenAudits {
   /** How many decoy clients write to an operator at a time, each through another forwarder. */
@@ -68,8 +74,8 @@ final class HiddenAudits {
 
   private static final class OperatorState {
     final List<DecoyClient> decoys = new ArrayList<>();
-    final AuditStrikes writes = new AuditStrikes();
-    final AuditStrikes reads = new AuditStrikes();
+    final AuditStrikes writeStrikes = new AuditStrikes();
+    final AuditStrikes readStrikes = new AuditStrikes();
     AuditTally tally = AuditTally.NONE;
   }
 
@@ -91,7 +97,7 @@ final class HiddenAudits {
     stateByOperator.keySet().removeIf(operator -> round.view.slotOf(operator).isEmpty());
     List<Call> calls = takeDueReads(round);
     for (int slot : round.serving) {
-      // The number varies, so that the writes show no rhythm.
+      // The number varies, so that operators cannot recognize audits by their regular rate.
       for (int i = random.nextInt(2 * settings.perRound() + 1); i > 0; i--) {
         calls.add(() -> write(round, slot));
       }
@@ -110,7 +116,7 @@ final class HiddenAudits {
   /** Returns whether an operator counts as down by its {@link AuditStrikes}. */
   synchronized boolean isEvading(OperatorId operator) {
     long now = clock.unixSeconds();
-    return stateOf(operator).writes.isDown(now) || stateOf(operator).reads.isDown(now);
+    return stateOf(operator).writeStrikes.isDown(now) || stateOf(operator).readStrikes.isDown(now);
   }
 
   private List<Call> takeDueReads(Round round) {
@@ -118,16 +124,16 @@ final class HiddenAudits {
     long graceSeconds = Math.min(JOINER_GRACE_SECONDS, settings.maxDelay().toSeconds());
     boolean isNewView = !round.view.version().equals(viewVersion);
     viewVersion = round.view.version();
-    List<Pending> carried = new ArrayList<>();
+    List<Pending> stillValid = new ArrayList<>();
     while (!pending.isEmpty() && (isNewView || pending.element().audit.dueAt() <= now)) {
       Pending next = pending.remove();
       next.audit
           .carriedInto(round.view, graceSeconds, now)
-          .ifPresent(audit -> carried.add(new Pending(audit, next.decoy, next.isRetry)));
+          .ifPresent(audit -> stillValid.add(new Pending(audit, next.decoy, next.isRetry)));
     }
     List<Call> reads = new ArrayList<>();
     Map<Integer, Integer> readsBySlot = new HashMap<>();
-    for (Pending each : carried) {
+    for (Pending each : stillValid) {
       int slot = each.audit.replica().slot();
       if (each.audit.dueAt() <= now
           && round.serving.contains(slot)
@@ -149,7 +155,7 @@ final class HiddenAudits {
             decoy.forwarder(),
             decoy.owner(),
             replicas -> write(round, slot, decoy, replicas))) {
-      count("write", "not_forwarded");
+      countCall("write", "not_forwarded");
     }
   }
 
@@ -159,7 +165,8 @@ final class HiddenAudits {
         .map(write -> {
           HiddenAudit audit =
               HiddenAudit.of(round.view, slot, write, decoy.forwarder(), decoy.delaySeconds());
-          return onWritten(round, new Pending(audit, decoy, false), replicas.write(write));
+          return onWritten(
+              round, new Pending(audit, decoy, /* isRetry= */ false), replicas.write(write));
         })
         .orElse(false);
   }
@@ -169,41 +176,45 @@ final class HiddenAudits {
     if (!HiddenAudit.isDurable(round.view, replica.shard(), acknowledged)) {
       return false;
     }
-    AuditStrikes strikes = stateOf(round, replica.slot()).writes;
+    AuditStrikes strikes = stateOf(round, replica.slot()).writeStrikes;
     if (acknowledged.contains(replica.slot())) {
       strikes.onSuccess();
       pending.add(written);
-      count("write", "answered");
+      countCall("write", "answered");
     } else if (replica.isLeaving(round.view)) {
       return false;
     } else {
       strikes.onStrike(written.audit.forwarders(), clock.unixSeconds());
-      count("write", "unanswered");
+      countCall("write", "unanswered");
     }
     return true;
   }
 
-  /** Prefers the forwarder of the write, because each further one is another suspect. */
+  /**
+   * Reads an audit's record back. Prefers the forwarder of the write, because every operator that
+   * has seen the key could have caused a failure.
+   */
   private void read(Round round, Pending due) throws InterruptedException {
-    int writer = due.decoy.forwarder();
+    int writeForwarder = due.decoy.forwarder();
     int forwarder =
-        round.forwarders.contains(writer) && !due.isRetry
-            ? writer
+        round.forwarders.contains(writeForwarder) && !due.isRetry
+            ? writeForwarder
             : shuffledForwarders(round, due.audit.replica().slot()).stream()
                 .findFirst()
-                .orElse(writer);
+                .orElse(writeForwarder);
     HiddenAudit audit = due.audit.shownTo(forwarder);
     if (!forwarding.through(
         round.view, forwarder, due.decoy.owner(), replicas -> read(round, audit, replicas))) {
-      count("read", "not_forwarded");
+      countCall("read", "not_forwarded");
       synchronized (this) {
-        pending.add(new Pending(audit, due.decoy, true));
+        pending.add(new Pending(audit, due.decoy, /* isRetry= */ true));
       }
     }
   }
 
   /**
-   * Returns false if the forwarder reached no other replica either, or the shard may have moved.
+   * Reads the record from the audited replica, and records the result. Returns false if a missing
+   * answer proves nothing, because the shard may have moved or no other replica answered either.
    */
   private boolean read(Round round, HiddenAudit audit, Forwarding.Replicas replicas) {
     int slot = audit.replica().slot();
@@ -222,7 +233,7 @@ final class HiddenAudits {
     }
     onRead(round, audit, result);
     if (result.equals(Optional.of(AuditTally.PASSED))) {
-      // This frees the space. The record of a failure stays, so that it can be investigated.
+      // Delete the record to free its space. After a failed audit it is kept for investigation.
       Set<Integer> _ =
           replicas.write(new Operation.Del(key, new RecordVersion(clock.unixMicros())));
     }
@@ -233,11 +244,11 @@ final class HiddenAudits {
     OperatorState state = stateOf(round, audit.replica().slot());
     state.tally = state.tally.plus(result.orElse(AuditTally.NONE));
     if (result.isEmpty() || audit.isDisputed(result.get())) {
-      state.reads.onStrike(audit.forwarders(), clock.unixSeconds());
-      count("read", result.isEmpty() ? "unanswered" : "disputed");
+      state.readStrikes.onStrike(audit.forwarders(), clock.unixSeconds());
+      countCall("read", result.isEmpty() ? "unanswered" : "disputed");
     } else {
-      state.reads.onSuccess();
-      count("read", "answered");
+      state.readStrikes.onSuccess();
+      countCall("read", "answered");
     }
   }
 
@@ -271,7 +282,7 @@ final class HiddenAudits {
     return stateByOperator.computeIfAbsent(operator, _ -> new OperatorState());
   }
 
-  private void count(String call, String result) {
+  private void countCall(String call, String result) {
     metrics
         .counter("wcn_oracle_hidden_audit_calls_total", "call", call, "result", result)
         .increment();

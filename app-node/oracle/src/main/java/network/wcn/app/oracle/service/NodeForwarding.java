@@ -45,9 +45,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards through a node's direct API. A replica gets the same request from that node, on the same
- * link, as if the node coordinated a client's operation. But the oracle sees each replica's answer,
- * which a coordinator would not tell. Thread-safe.
+ * Sends the calls of hidden audits through another operator's node, using its direct API. To the
+ * replica, such a call looks like any client operation that this node coordinates. Unlike a client
+ * of a coordinator, the oracle sees each replica's answer. Thread-safe.
  */
 final class NodeForwarding implements Forwarding {
   private static final Logger log = LoggerFactory.getLogger(NodeForwarding.class);
@@ -58,7 +58,9 @@ final class NodeForwarding implements Forwarding {
   private final Duration timeout;
   private final Ticker ticker;
 
-  /** By forwarder. A connection has only one nonce and one token at a time. */
+  /**
+   * One lock per forwarder's slot, because a connection has only one nonce and one token at a time.
+   */
   private final Map<Integer, Lock> locks = new ConcurrentHashMap<>();
 
   NodeForwarding(OperatorCalls calls, ListedNodes nodes, ProbeSettings settings, Ticker ticker) {
@@ -94,7 +96,10 @@ final class NodeForwarding implements Forwarding {
     }
   }
 
-  /** The token comes from the same node, so no other operator learns whose namespace it is. */
+  /**
+   * Authenticates for the private namespace of {@code owner}, and returns the direct link. The
+   * token comes from the same node, so no other operator learns whose namespace it is.
+   */
   private Optional<RpcLink> openNamespace(NodeEndpoint node, SecretKey owner, Deadline deadline)
       throws InterruptedException {
     Optional<RpcLink> auth = calls.openLink(node, Api.AUTH);

@@ -134,8 +134,8 @@ final class OperatorCalls implements AutoCloseable {
   }
 
   private Stream<Route> routes(
-      List<NodeEndpoint> through, Api api, ClusterOperator operator, OptionalInt forwarder) {
-    return through.stream()
+      List<NodeEndpoint> entryNodes, Api api, ClusterOperator operator, OptionalInt forwarder) {
+    return entryNodes.stream()
         .flatMap(node -> links.link(new NodeApi(node, api)).stream())
         .map(link -> new Route(link, operator.id(), forwarder));
   }
@@ -182,13 +182,13 @@ final class OperatorCalls implements AutoCloseable {
   private Bytes encode(
       ClusterView view, Route route, Operation operation, Optional<RequestTrailer> trailer) {
     long version = view.schedule().effectiveVersion(KeyspaceSchedule.unixNanos(clock.unixMicros()));
-    var ofReplica = new StorageRequest(operation, OptionalLong.of(version), trailer);
+    var replicaRequest = new StorageRequest(operation, OptionalLong.of(version), trailer);
     return switch (route.link.target().api()) {
       case COORDINATOR -> StorageCodec.encodeRequest(StorageRequest.ofClient(operation));
       case DIRECT ->
           DirectCodec.encodeRequest(
-              new DirectRequest(route.operator, view.contract().migration().id(), ofReplica));
-      default -> StorageCodec.encodeRequest(ofReplica);
+              new DirectRequest(route.operator, view.contract().migration().id(), replicaRequest));
+      default -> StorageCodec.encodeRequest(replicaRequest);
     };
   }
 

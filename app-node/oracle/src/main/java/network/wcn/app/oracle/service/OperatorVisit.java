@@ -34,6 +34,9 @@ import network.wcn.port.time.WallClock;
 /**
  * One round's calls to one operator: probes its database and its coordinators, runs the audits that
  * are due, and writes the records for later audits. All calls share one deadline.
+ *
+ * <p>An audit reads back a record that the oracle wrote earlier. If the database does not answer
+ * directly, the calls go through other operators, called forwarders.
  */
 final class OperatorVisit {
   private static final int KEY_BYTES = 16;
@@ -56,7 +59,7 @@ final class OperatorVisit {
   private final ClusterView view;
   private final int slot;
   private final ClusterOperator operator;
-  private final Queue<Audit> pending;
+  private final Queue<Audit> pendingAudits;
 
   /**
    * What the visits of one round share.
@@ -87,41 +90,39 @@ final class OperatorVisit {
       ServiceRound.Service service, long latencyMicros, boolean canForward, AuditTally audits) {}
 
   /**
-   * A route that works.
+   * A route over which a probe has succeeded.
    *
    * @param showsHeaders whether the database shows what has overwritten or deleted a record
    */
   private record Contact(Route route, long latencyMicros, boolean showsHeaders) {}
 
   /**
-   * @param pending the operator's audits, earliest due first
+   * @param pendingAudits the operator's audits, earliest due first
    */
-  OperatorVisit(Round round, OperatorCalls calls, int slot, Queue<Audit> pending) {
+  OperatorVisit(Round round, OperatorCalls calls, int slot, Queue<Audit> pendingAudits) {
     this.round = round;
     this.calls = calls;
     this.view = round.view;
     this.slot = slot;
     this.operator = view.operator(slot).orElseThrow();
-    this.pending = pending;
+    this.pendingAudits = pendingAudits;
   }
 
   Result run() {
-    Optional<Bytes> ownKey = drawOwnKey();
+    Optional<Bytes> heldKey = drawKeyHeldByOperator();
     Operation.Set probe =
         newRecord(
-            ownKey.orElseGet(() -> randomBytes(KEY_BYTES)),
+            heldKey.orElseGet(() -> randomBytes(KEY_BYTES)),
             new Expiration(round.clock.unixSeconds() + PROBE_TTL_SECONDS));
     List<Integer> forwarders = drawForwarders();
-    Optional<Contact> database = ownKey.flatMap(_ -> probeDatabase(probe, forwarders));
+    Optional<Contact> database = heldKey.flatMap(_ -> probeDatabase(probe, forwarders));
     Optional<Contact> coordinator =
         OperatorCalls.firstSuccess(
             calls.toCoordinators(view, operator), route -> probeCoordinator(route, probe));
 
-    Storage storage =
-        ownKey.isPresent() && forwarders.size() >= MIN_FORWARDERS
-            ? Storage.FAILED
-            : Storage.NOT_ASKED;
-    DueAudits due = new DueAudits(round, calls, operator, pending);
+    boolean canBlameOperator = heldKey.isPresent() && forwarders.size() >= MIN_FORWARDERS;
+    Storage storage = canBlameOperator ? Storage.FAILED : Storage.NOT_ASKED;
+    DueAudits due = new DueAudits(round, calls, operator, pendingAudits);
     if (database.isPresent() && database.get().route.forwarder().isEmpty()) {
       storage = due.ask(database.get().route) ? Storage.SERVED : Storage.FAILED;
       writeAudits(database.get(), coordinator);
@@ -167,7 +168,7 @@ final class OperatorVisit {
   private Optional<Contact> probeCoordinator(Route route, Operation.Set probe) {
     long startNanos = round.ticker.nanos();
     return calls.write(view, route, probe, round.deadline)
-        ? Optional.of(new Contact(route, microsSince(startNanos), false))
+        ? Optional.of(new Contact(route, microsSince(startNanos), /* showsHeaders= */ false))
         : Optional.empty();
   }
 
@@ -176,18 +177,19 @@ final class OperatorVisit {
    * rather than the fastest. Failures that a single forwarder could have caused do not count, so
    * always using the same one would excuse them all.
    */
-  private Optional<Contact> contactForWrites(Contact fastest, int drawn, Operation.Set probe) {
-    return fastest.route.forwarder().equals(OptionalInt.of(drawn))
+  private Optional<Contact> contactForWrites(
+      Contact fastest, int drawnForwarder, Operation.Set probe) {
+    return fastest.route.forwarder().equals(OptionalInt.of(drawnForwarder))
         ? Optional.of(fastest)
         : OperatorCalls.firstSuccess(
-            calls.toDatabaseThrough(view, operator, drawn).toList(),
+            calls.toDatabaseThrough(view, operator, drawnForwarder).toList(),
             route -> writeAndRead(route, probe, round.deadline));
   }
 
   /**
-   * Writes the records for later audits, unless the network has hidden ones. For a Java database,
-   * each record is first written to all replicas like a client's, so that a rebuild restores it. It
-   * becomes an audit once the audited database has acknowledged it directly.
+   * Writes the records for later audits, unless the network uses hidden audits. For a Java
+   * database, each record is first written to all replicas like a client's, so that a rebuild
+   * restores it. It becomes an audit once the audited database has acknowledged it directly.
    */
   private void writeAudits(Contact database, Optional<Contact> coordinator) {
     boolean isOnAllReplicas = database.showsHeaders || database.route.isDirect();
@@ -200,7 +202,7 @@ final class OperatorVisit {
               + Audit.delaySeconds(
                   round.random.nextDouble(), round.settings.maxDelay().toSeconds());
       Optional<Operation.Set> write =
-          drawOwnKey()
+          drawKeyHeldByOperator()
               .map(key -> newRecord(key, Audit.expiration(dueAt)))
               .filter(set ->
                   !isOnAllReplicas
@@ -215,7 +217,7 @@ final class OperatorVisit {
                   database.route.forwarder(),
                   isOnAllReplicas ? otherReplicas(set.key()) : Set.of()))
           .flatMap(audit -> audit.carriedInto(view, slot, round.clock.unixSeconds()))
-          .ifPresent(pending::add);
+          .ifPresent(pendingAudits::add);
     }
   }
 
@@ -235,7 +237,7 @@ final class OperatorVisit {
   }
 
   /** Returns a key in a random shard of the operator; empty if it holds none. */
-  private Optional<Bytes> drawOwnKey() {
+  private Optional<Bytes> drawKeyHeldByOperator() {
     return Stream.generate(() -> randomBytes(KEY_BYTES))
         .limit(MAX_KEY_DRAWS)
         .filter(key -> view.primaryReplicas(ShardId.of(key)).contains(slot))

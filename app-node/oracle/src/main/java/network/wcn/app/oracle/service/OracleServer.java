@@ -47,7 +47,14 @@ import network.wcn.wire.onchain.OnChainData;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs an oracle. Each loop has its own thread, so that a slow chain delays no probe. */
+/**
+ * Runs an oracle, which measures the operators' uptime and reports it to the rewards contracts.
+ *
+ * <p>Separate loops read the chain, probe or audit the operators, and collect their usage. An
+ * oracle with a signing account also runs loops that submit each epoch's report and other
+ * transactions that are due. Each loop has its own thread, so that a slow chain does not delay the
+ * probes.
+ */
 public final class OracleServer {
   private static final Duration READ_INTERVAL = Duration.ofSeconds(Epoch.UNIT_SECONDS);
 
@@ -73,10 +80,13 @@ public final class OracleServer {
       metrics.counter("wcn_oracle_submit_failures_total");
   private final AtomicReference<Optional<Sampler.Targets>> targets =
       new AtomicReference<>(Optional.empty());
+
+  /** How far a test chain's clock is ahead of the system clock. */
   private final AtomicLong clockOffsetSeconds = new AtomicLong();
-  private volatile long nextEpoch;
-  private volatile long sampledNanos = ticker.nanos();
-  private int failuresInARow;
+
+  private volatile long nextEpochToReport;
+  private volatile long lastSampleNanos = ticker.nanos();
+  private int consecutiveReportFailures;
 
   /** One iteration of a loop; returns the pause before the next. */
   @FunctionalInterface
@@ -139,13 +149,13 @@ public final class OracleServer {
     // closed links would be recorded as downtime.
     Sampler sampler =
         new Sampler(
-            (view, now) -> round(auditor, probe, view, now),
+            (view, now) -> auditOrProbe(auditor, probe, view, now),
             probeSettings.timeout(),
             store,
             ticker,
             metrics);
-    repeat(lifecycle, "chain", () -> readChain(contracts, cluster));
-    repeat(
+    startLoop(lifecycle, "chain", () -> readChain(contracts, cluster));
+    startLoop(
         lifecycle,
         "disputes",
         ifMayDial(
@@ -154,9 +164,9 @@ public final class OracleServer {
               nodes.settleDisputes(view());
               return READ_INTERVAL;
             }));
-    repeat(lifecycle, "sampler", () -> sample(sampler, key));
+    startLoop(lifecycle, "sampler", () -> sample(sampler, key));
     UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
-    repeat(
+    startLoop(
         lifecycle,
         "usage",
         ifMayDial(
@@ -175,9 +185,9 @@ public final class OracleServer {
                   Optional.of(probeSettings.secretKey()),
                   OracleAdapters.reportSigner(settings),
                   settings.peerIds()));
-      repeat(lifecycle, "reporter", () -> report(reporter));
+      startLoop(lifecycle, "reporter", () -> report(reporter));
       Suspender suspender = new Suspender(contracts);
-      repeat(
+      startLoop(
           lifecycle,
           "suspender",
           () -> {
@@ -191,7 +201,7 @@ public final class OracleServer {
         .addKeyValue("audits", canAudit(view()))
         .addKeyValue("audits_hidden", HiddenAudit.isUsedIn(view()))
         .addKeyValue("sends_reports", settings.canSign())
-        .addKeyValue("next_epoch", nextEpoch)
+        .addKeyValue("next_epoch", nextEpochToReport)
         .log("The oracle is running");
   }
 
@@ -199,7 +209,7 @@ public final class OracleServer {
   private void startOpenNetworkLoops(
       Lifecycle lifecycle, IncentiveContracts contracts, ListedNodes nodes, OracleKey key) {
     Keeper keeper = new Keeper(contracts, metrics);
-    repeat(
+    startLoop(
         lifecycle,
         "keeper",
         () -> {
@@ -212,7 +222,7 @@ public final class OracleServer {
             new OnChainData(probeSettings.encryptionKey()),
             node -> nodes.clusterOwner(node, probeSettings.timeout()),
             metrics);
-    repeat(
+    startLoop(
         lifecycle,
         "examiner",
         ifMayDial(
@@ -223,11 +233,14 @@ public final class OracleServer {
                   .map(OpenNetworkReader::roster)
                   .ifPresent(roster ->
                       examiner.examine(roster, contracts.performance().orElseThrow().registry()));
-              return untilNextUnit();
+              return untilNextSamplingUnit();
             }));
   }
 
-  /** Wraps a step so that it is skipped while listed addresses must not be dialled. */
+  /**
+   * Wraps a step so that it is skipped while {@link OracleKey} forbids connecting to the addresses
+   * in the cluster view.
+   */
   private Step ifMayDial(OracleKey key, Step step) {
     return () -> key.mayDial(view()) ? step.run() : READ_INTERVAL;
   }
@@ -236,7 +249,8 @@ public final class OracleServer {
     return Auditor.canAudit(probeSettings.secretKey().peerId(), view);
   }
 
-  private Sampler.Round round(Auditor auditor, OperatorProbe probe, ClusterView view, long now)
+  private Sampler.Round auditOrProbe(
+      Auditor auditor, OperatorProbe probe, ClusterView view, long now)
       throws InterruptedException {
     if (canAudit(view)) {
       return auditor.round(view, now);
@@ -270,14 +284,16 @@ public final class OracleServer {
   private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
     metrics.gauge("wcn_oracle_auditing", () -> canAudit(view()) ? 1 : 0);
     metrics.gauge("wcn_oracle_audits_hidden", () -> HiddenAudit.isUsedIn(view()) ? 1 : 0);
-    metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpoch - 1);
+    metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpochToReport - 1);
     metrics.gauge(
-        "wcn_oracle_report_overdue_seconds", () -> Math.max(0, now() - new Epoch(nextEpoch).end()));
+        "wcn_oracle_report_overdue_seconds",
+        () -> Math.max(0, now() - new Epoch(nextEpochToReport).end()));
     var health =
         HealthRoutes.of(
             metrics,
             readiness,
-            () -> disk.isLive() && ticker.nanos() - sampledNanos < MAX_SAMPLER_SILENCE.toNanos());
+            () ->
+                disk.isLive() && ticker.nanos() - lastSampleNanos < MAX_SAMPLER_SILENCE.toNanos());
     try {
       return HttpPort.open(
           probeSettings.httpPort(),
@@ -293,6 +309,7 @@ public final class OracleServer {
     return systemClock.unixSeconds() + clockOffsetSeconds.get();
   }
 
+  /** Refreshes the operators to probe, and returns the pause before the next refresh. */
   @CanIgnoreReturnValue
   private Duration readChain(IncentiveContracts contracts, ClusterContract cluster) {
     long chainTime = contracts.now();
@@ -300,8 +317,8 @@ public final class OracleServer {
       clockOffsetSeconds.accumulateAndGet(chainTime - systemClock.unixSeconds(), Math::max);
     }
     PerformanceReader performance = contracts.performance().orElseThrow();
-    nextEpoch = performance.nextEpoch().number();
-    Optional<ClusterView> known =
+    nextEpochToReport = performance.nextEpoch().number();
+    Optional<ClusterView> unchangedView =
         targets
             .get()
             .map(Sampler.Targets::view)
@@ -309,7 +326,7 @@ public final class OracleServer {
     targets.set(
         Optional.of(
             new Sampler.Targets(
-                known.orElseGet(() -> readView(cluster)),
+                unchangedView.orElseGet(() -> readView(cluster)),
                 performance.registry().active(),
                 now(),
                 probeSettings.followsChainClock() ? now() : chainTime)));
@@ -330,16 +347,16 @@ public final class OracleServer {
   }
 
   private Duration sample(Sampler sampler, OracleKey key) throws InterruptedException {
-    sampledNanos = ticker.nanos();
+    lastSampleNanos = ticker.nanos();
     if (key.mayDial(view())) {
       sampler.sample(targets.get().orElseThrow(), now());
     } else {
       sampler.skip("the cluster key is not confirmed");
     }
-    return untilNextUnit();
+    return untilNextSamplingUnit();
   }
 
-  private Duration untilNextUnit() {
+  private Duration untilNextSamplingUnit() {
     long nowMicros = systemClock.unixMicros() + TimeUnit.SECONDS.toMicros(clockOffsetSeconds.get());
     return Duration.of(UNIT_MICROS - nowMicros % UNIT_MICROS, ChronoUnit.MICROS);
   }
@@ -347,22 +364,22 @@ public final class OracleServer {
   private Duration report(Reporter reporter) {
     long endedBy = now() - settings.submitDelay().toSeconds();
     try {
-      if (new Epoch(nextEpoch).end() <= endedBy) {
+      if (new Epoch(nextEpochToReport).end() <= endedBy) {
         List<Epoch> _ = reporter.submitEndedBy(endedBy);
-        nextEpoch = Epoch.at(endedBy).number();
+        nextEpochToReport = Epoch.at(endedBy).number();
       }
-      failuresInARow = 0;
+      consecutiveReportFailures = 0;
       return REPORT_INTERVAL;
     } catch (ChainException | IncentiveRefusedException | UncheckedIOException e) {
       submitFailures.increment();
       log.atWarn()
           .addKeyValue("reason", Reporter.explain(e))
           .log("A report was not accepted and will be tried again");
-      return REPORT_RETRIES.after(++failuresInARow);
+      return REPORT_RETRIES.after(++consecutiveReportFailures);
     }
   }
 
-  private static void repeat(Lifecycle lifecycle, String name, Step step) {
+  private static void startLoop(Lifecycle lifecycle, String name, Step step) {
     Thread loop =
         Thread.ofVirtual()
             .name("oracle-" + name)

@@ -39,7 +39,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Computes reports and submits them, each once and in order.
+ * Computes each epoch's report of operator uptime and audits, and submits it to the chain, exactly
+ * once and in epoch order.
  *
  * <p>The reporter keeps no state: the chain says which epoch is next. If the oracle crashes between
  * submitting and the receipt, the next attempt either finds the report accepted or submits it
@@ -55,6 +56,8 @@ public final class Reporter {
    * report can still be replaced.
    */
   private static final long PEER_WAIT_SECONDS = Epoch.FINALIZATION_SECONDS / 2;
+
+  private static final long FIRST_REVISION = 1;
 
   private static final Logger log = LoggerFactory.getLogger(Reporter.class);
 
@@ -89,27 +92,27 @@ public final class Reporter {
    * Returns the report that follows from these samples and from the chain's registry and
    * parameters.
    */
-  public AuditedReport compute(Epoch epoch, List<EpochSamples> oracles) {
+  public AuditedReport compute(Epoch epoch, List<EpochSamples> samplesPerOracle) {
     PenaltyRules rules =
         chain.penalties().map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF);
     return AuditedReport.of(
-        epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch), rules);
+        epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch), rules);
   }
 
   /**
    * Like {@link #compute}, but uses the latency rule of earlier releases if that reproduces the
    * report on the chain.
    */
-  public AuditedReport recompute(Epoch epoch, List<EpochSamples> oracles) {
-    AuditedReport report = compute(epoch, oracles);
-    var earlier =
+  public AuditedReport recompute(Epoch epoch, List<EpochSamples> samplesPerOracle) {
+    AuditedReport report = compute(epoch, samplesPerOracle);
+    var legacyReport =
         new AuditedReport(
             OperatorUptime.earlierReport(
-                epoch, chain.registry().eligible(epoch), oracles, chain.parameters(epoch)),
+                epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch)),
             report.failedAuditsBps(),
             report.accounts());
     Optional<Bytes> accepted = chain.accepted(epoch).map(AcceptedReport::hash);
-    return accepted.equals(Optional.of(hash(earlier))) ? earlier : report;
+    return accepted.equals(Optional.of(hash(legacyReport))) ? legacyReport : report;
   }
 
   /** Returns the hash that the chain keeps of a report. */
@@ -125,24 +128,24 @@ public final class Reporter {
    *
    * @throws UncheckedIOException if a peer does not answer and there is still time to wait for it
    */
-  private List<EpochSamples> collect(Epoch epoch) {
-    EpochSamples own = store.samples(epoch);
-    List<EpochSamples> oracles = new ArrayList<>();
-    oracles.add(
+  private List<EpochSamples> collectSamples(Epoch epoch) {
+    EpochSamples ownSamples = store.samples(epoch);
+    List<EpochSamples> samplesPerOracle = new ArrayList<>();
+    samplesPerOracle.add(
         keys.ofSamples
-            .map(key -> SamplesCodec.sign(own, key, rewards(), contracts.now()))
-            .orElse(own));
-    Set<PeerId> expected = new HashSet<>(keys.peerIds);
-    keys.ofSamples.ifPresent(key -> expected.remove(key.peerId()));
+            .map(key -> SamplesCodec.sign(ownSamples, key, rewardsAddress(), contracts.now()))
+            .orElse(ownSamples));
+    Set<PeerId> remainingSigners = new HashSet<>(keys.peerIds);
+    keys.ofSamples.ifPresent(key -> remainingSigners.remove(key.peerId()));
     for (OracleClient peer : peers) {
       try {
         EpochSamples samples = peer.samples(epoch);
-        if (oracles.stream().anyMatch(samples::repeats)) {
+        if (samplesPerOracle.stream().anyMatch(samples::repeats)) {
           log.atWarn()
               .log(
                   "ORACLE_PEER_URLS lists this oracle itself, or the same oracle twice; each oracle is counted once");
         } else {
-          oracles.add(verifySigner(samples, expected));
+          samplesPerOracle.add(verifySigner(samples, remainingSigners));
         }
       } catch (IOException e) {
         if (contracts.now() < epoch.end() + PEER_WAIT_SECONDS) {
@@ -157,22 +160,23 @@ public final class Reporter {
             .log("Computing the report without the samples of an unavailable oracle");
       }
     }
-    return oracles;
+    return samplesPerOracle;
   }
 
   /**
-   * Checks the signature of a peer's samples. Removes the signer from {@code expected}, so that no
-   * oracle votes twice.
+   * Checks the signature of a peer's samples. Removes the signer from {@code remainingSigners}, so
+   * that no oracle votes twice.
    */
-  private EpochSamples verifySigner(EpochSamples samples, Set<PeerId> expected) throws IOException {
+  private EpochSamples verifySigner(EpochSamples samples, Set<PeerId> remainingSigners)
+      throws IOException {
     Optional<PeerId> signer = samples.signature().map(EpochSamples.Signature::oracle);
-    if (signer.isPresent() && !samples.isSignedAsFinal(rewards())) {
+    if (signer.isPresent() && !samples.isSignedAsFinal(rewardsAddress())) {
       throw new IOException(
           "the samples of the oracle "
               + signer.get()
               + " are of another network, or were signed before the epoch's end");
     }
-    if (!keys.peerIds.isEmpty() && (signer.isEmpty() || !expected.remove(signer.get()))) {
+    if (!keys.peerIds.isEmpty() && (signer.isEmpty() || !remainingSigners.remove(signer.get()))) {
       throw new IOException(
           "a peer's samples are signed by "
               + signer.map(PeerId::toString).orElse("nobody")
@@ -181,7 +185,7 @@ public final class Reporter {
     return samples;
   }
 
-  private OperatorId rewards() {
+  private OperatorId rewardsAddress() {
     return Objects.requireNonNull(contracts.addresses().get(IncentiveContract.REWARDS));
   }
 
@@ -197,7 +201,7 @@ public final class Reporter {
     List<Epoch> sent = new ArrayList<>();
     for (Epoch epoch = chain.nextEpoch(); epoch.end() <= time; epoch = epoch.plus(1)) {
       try {
-        submit(epoch, 1);
+        submit(epoch, FIRST_REVISION);
       } catch (IncentiveRefusedException refused) {
         // An earlier attempt, or another oracle, may have been faster.
         if (chain.accepted(epoch).isEmpty()) {
@@ -232,27 +236,27 @@ public final class Reporter {
   }
 
   private void submit(Epoch epoch, long revision) {
-    List<EpochSamples> oracles = collect(epoch);
-    AuditedReport audited = compute(epoch, oracles);
+    List<EpochSamples> samplesPerOracle = collectSamples(epoch);
+    AuditedReport audited = compute(epoch, samplesPerOracle);
     EpochReport report = audited.uptime();
-    Epoch next = revision == 1 ? epoch : chain.nextEpoch();
+    Epoch next = revision == FIRST_REVISION ? epoch : chain.nextEpoch();
     var rules =
         new ReportRules(
             next, revision - 1, chain.parameters(epoch), chain.registry().eligible(epoch));
     Optional<IncentiveRefusal> refusal =
-        revision > 1 && chain.isVoided(epoch)
+        revision > FIRST_REVISION && chain.isVoided(epoch)
             ? rules.refusalAfterVoid(report, revision, revision - 1)
             : rules.refusal(report, revision, contracts.now());
     if (refusal.isPresent()) {
       throw new IncentiveRefusedException(refusal.get());
     }
     Bytes hash = hash(audited);
-    store.saveEvidence(hash, oracles);
+    store.saveEvidence(hash, samplesPerOracle);
     // Also store the samples under the accounts' hash: different samples can yield the same
     // report with different accounts, and would overwrite the file above.
     chain
         .penalties()
-        .ifPresent(reader -> store.saveEvidence(reader.accountsHash(audited), oracles));
+        .ifPresent(reader -> store.saveEvidence(reader.accountsHash(audited), samplesPerOracle));
     CallReceipt receipt =
         contracts.submit(
             chain
@@ -263,7 +267,7 @@ public final class Reporter {
         .addKeyValue("epoch", epoch.number())
         .addKeyValue("revision", revision)
         .addKeyValue("hash", hash.toHex())
-        .addKeyValue("oracles", oracles.size())
+        .addKeyValue("oracles", samplesPerOracle.size())
         .addKeyValue("transaction", receipt.transaction())
         .log("A report was accepted");
   }

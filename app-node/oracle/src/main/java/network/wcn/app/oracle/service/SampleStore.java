@@ -25,16 +25,20 @@ import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.incentive.SamplesCodec;
 
 /**
- * Keeps an oracle's samples in a directory, as the text that it publishes.
+ * Stores an oracle's samples in a directory, in the text format in which they are published.
  *
- * <p>{@code samples/EPOCH/HOUR.txt} holds one hour of all operators. It is replaced atomically and
- * synced after each round, so a crash loses at most the running round. {@code reports/HASH.txt}
- * holds the samples of all oracles from which the report or the accounts with that hash were
- * computed, and {@code signatures/DIGEST} this oracle's signature of a report. {@code NETWORK}
- * names the network of all of them.
+ * <ul>
+ *   <li>{@code samples/EPOCH/HOUR.txt}: one hour's samples of all operators. The file is replaced
+ *       atomically and synced after each probe round, so a crash loses at most the current round.
+ *   <li>{@code reports/HASH.txt}: the samples of all oracles from which the report or the usage
+ *       accounts with that hash were computed.
+ *   <li>{@code signatures/DIGEST}: this oracle's signature of a report.
+ *   <li>{@code NETWORK}: the network to which the directory belongs.
+ * </ul>
  *
- * <p>One process records; any may read. Methods throw {@link UncheckedIOException} if the disk
- * fails or a file is damaged, or if an hour has fewer rounds than its {@link RoundCount}.
+ * <p>Only one process may record samples, but any process may read them. Methods throw {@link
+ * UncheckedIOException} if the disk fails or a file is damaged, or if an hour has fewer rounds than
+ * its {@link RoundCount}.
  */
 public final class SampleStore {
   private final Path directory;
@@ -75,16 +79,16 @@ public final class SampleStore {
    * operator IDs, and reward the wrong operators.
    */
   public void requireNetwork(long chainId, OperatorId rewards) {
-    String ours = networkText(chainId, rewards);
-    Optional<String> other =
-        read(networkFile()).map(String::strip).filter(text -> !text.equals(ours));
-    if (other.isPresent()) {
-      IOException wrong =
+    String expectedNetwork = networkText(chainId, rewards);
+    Optional<String> foreignNetwork =
+        read(networkFile()).map(String::strip).filter(text -> !text.equals(expectedNetwork));
+    if (foreignNetwork.isPresent()) {
+      IOException mismatch =
           new IOException(
               ("%s holds the samples of \"%s\", but this is %s. Correct ORACLE_DIR; if the"
                       + " samples do belong to this network, delete %s")
-                  .formatted(directory, other.get(), ours, networkFile()));
-      throw new UncheckedIOException(wrong.getMessage(), wrong);
+                  .formatted(directory, foreignNetwork.get(), expectedNetwork, networkFile()));
+      throw new UncheckedIOException(mismatch.getMessage(), mismatch);
     }
   }
 
@@ -97,7 +101,8 @@ public final class SampleStore {
   }
 
   /**
-   * Adds a round of probes. An existing verdict for the unit is not overwritten.
+   * Adds a round of probes. An existing result for the same 15-second sampling unit is not
+   * overwritten.
    *
    * @param latencyMicros by the operator's registry ID; empty for an operator that is down
    */

@@ -72,8 +72,10 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       description = "Probes every operator every 15 seconds, and sends each week's report.")
   void serve() {
     ServerProcess.run((lifecycle, readiness) -> {
-      Environment in = new Environment(variables());
-      in.finish(new OracleServer(OracleSettings.read(in), ProbeSettings.read(in)))
+      Environment environment = new Environment(variables());
+      environment
+          .finish(
+              new OracleServer(OracleSettings.read(environment), ProbeSettings.read(environment)))
           .start(lifecycle, readiness);
     });
   }
@@ -82,10 +84,10 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       name = "config",
       description = "Shows and checks the oracle's settings, without secrets.")
   int config(@Mixin SettingsOutput output) {
-    Environment in = new Environment(variables());
-    OracleSettings _ = OracleSettings.read(in);
-    ProbeSettings _ = ProbeSettings.read(in);
-    return output.show(in);
+    Environment environment = new Environment(variables());
+    OracleSettings _ = OracleSettings.read(environment);
+    ProbeSettings _ = ProbeSettings.read(environment);
+    return output.show(environment);
   }
 
   @Command(
@@ -95,12 +97,12 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     OracleSettings settings = settings();
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
       PerformanceReader chain = contracts.performance().orElseThrow();
-      Epoch running = Epoch.at(contracts.now());
+      Epoch currentEpoch = Epoch.at(contracts.now());
       Epoch next = chain.nextEpoch();
-      List<EpochSamples> samples = List.of(store(settings, contracts).samples(running));
+      List<EpochSamples> samples = List.of(checkedStore(settings, contracts).samples(currentEpoch));
       List<JsonObject> operators = new ArrayList<>();
       for (RegisteredOperator operator : chain.registry().active()) {
-        OperatorUptime uptime = new OperatorUptime(running, operator.id(), samples);
+        OperatorUptime uptime = new OperatorUptime(currentEpoch, operator.id(), samples);
         operators.add(
             new JsonObject()
                 .put("id", operator.id())
@@ -112,9 +114,9 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       }
       output.answer(
           new JsonObject()
-              .put("epoch", running.number())
+              .put("epoch", currentEpoch.number())
               .put("next_report_epoch", next.number())
-              .put("reports_due", Math.max(0, running.number() - next.number()))
+              .put("reports_due", Math.max(0, currentEpoch.number() - next.number()))
               .put("reports_paused", chain.isPaused(IncentiveContract.PERFORMANCE_MANAGER))
               .put("sends_reports", settings.canSign())
               .put("operators", operators));
@@ -180,7 +182,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
 
   private static SampleStore existingStore(OracleSettings settings, IncentiveContracts contracts) {
     requireDirectory(settings);
-    return store(settings, contracts);
+    return checkedStore(settings, contracts);
   }
 
   /**
@@ -218,7 +220,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
     }
     requireDirectory(settings);
     try (IncentiveContracts contracts = OracleAdapters.incentives(settings, Metrics.none())) {
-      SampleStore _ = store(settings, contracts);
+      SampleStore _ = checkedStore(settings, contracts);
       Reporter reporter = reporter(settings, contracts, keys(settings));
       List<Epoch> sent =
           output.during(
@@ -236,20 +238,23 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
   }
 
   private OracleSettings settings() {
-    Environment in = new Environment(variables());
-    return in.finish(OracleSettings.read(in));
+    Environment environment = new Environment(variables());
+    return environment.finish(OracleSettings.read(environment));
   }
 
-  private static SampleStore store(OracleSettings settings, IncentiveContracts contracts) {
+  /** Returns the sample store, and fails if it belongs to another network. */
+  private static SampleStore checkedStore(OracleSettings settings, IncentiveContracts contracts) {
     SampleStore store = new SampleStore(settings.directory());
     store.requireNetwork(contracts.chainId(), settings.rewards());
     return store;
   }
 
   private Reporter.Keys keys(OracleSettings settings) {
-    Environment in = new Environment(variables());
+    Environment environment = new Environment(variables());
     Optional<SecretKey> key =
-        in.finish(in.optional("SECRET_KEY", SettingType.SECRET_KEY, "key that signs the samples"));
+        environment.finish(
+            environment.optional(
+                "SECRET_KEY", SettingType.SECRET_KEY, "key that signs the samples"));
     return new Reporter.Keys(key, OracleAdapters.reportSigner(settings), settings.peerIds());
   }
 

@@ -34,8 +34,9 @@ import network.wcn.wire.json.IssuedToken;
 import network.wcn.wire.json.TokenCodec;
 
 /**
- * Issues access tokens to clients that prove they own private namespaces. Every node of the network
- * accepts these tokens.
+ * Issues access tokens to clients that prove they own private namespaces. The client asks for a
+ * nonce, signs it with each namespace's key, and exchanges the signatures for a token, which every
+ * node of the network accepts.
  *
  * @see "docs/internals/protocol.md#authentication-api"
  */

@@ -17,7 +17,10 @@ import network.wcn.port.time.Ticker;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.InstanceCodec;
 
-/** Sends ownership checks to the operator's database, for a node and for its commands. */
+/**
+ * Sends ownership checks to the operator's database, for a node and for its commands. A check
+ * verifies that the database belongs to this operator and network.
+ */
 public final class OwnershipCheckSender {
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
 

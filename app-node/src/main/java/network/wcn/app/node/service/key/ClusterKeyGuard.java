@@ -27,7 +27,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a node from dialling the addresses in the contract until its cluster key is confirmed,
  * because a wrong key decrypts them to arbitrary addresses. The rest of the node runs meanwhile.
- * Thread-safe.
+ *
+ * <p>The evidence comes from the cluster view, the node's database, and the addresses from which
+ * other nodes connect. A key that is only presumed right is accepted after {@link
+ * KeyEvidence#CALLER_WAIT}. Thread-safe.
  */
 public final class ClusterKeyGuard implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ClusterKeyGuard.class);
@@ -42,7 +45,7 @@ public final class ClusterKeyGuard implements AutoCloseable {
   /**
    * The source addresses of incoming connections. Holds only listed nodes, so its size is bounded.
    */
-  private final Map<PeerId, Ipv4Address> callers = new ConcurrentHashMap<>();
+  private final Map<PeerId, Ipv4Address> callerAddresses = new ConcurrentHashMap<>();
 
   private volatile Optional<ViewSource> views = Optional.empty();
   private volatile Optional<Thread> thread = Optional.empty();
@@ -76,8 +79,10 @@ public final class ClusterKeyGuard implements AutoCloseable {
             .onlyAddress()
             .map(InetAddress.class::cast)
             .orElse(InetAddress.getLoopbackAddress());
-    return (target.peer().equals(database.peerId())
-            && (port == database.primaryPort() || port == database.secondaryPort()))
+    boolean isOwnDatabase =
+        target.peer().equals(database.peerId())
+            && (port == database.primaryPort() || port == database.secondaryPort());
+    return isOwnDatabase
         || (target.peer().equals(settings.common().secretKey().peerId())
             && ownAddress.equals(target.address().getAddress()));
   }
@@ -145,7 +150,7 @@ public final class ClusterKeyGuard implements AutoCloseable {
     if (database != Database.OF_NO_NETWORK) {
       database = key.askDatabase(transport);
     }
-    Standing standing = key.standing(views.orElseThrow().view(), callers, database);
+    Standing standing = key.standing(views.orElseThrow().view(), callerAddresses, database);
     if (standing == Standing.CONFIRMED) {
       log.info("The cluster key is confirmed");
     } else if (hasWaitedForCallers(standing)) {
@@ -176,7 +181,7 @@ public final class ClusterKeyGuard implements AutoCloseable {
     if (!transport.isReleased()
         && !address.isLoopbackAddress()
         && views.filter(source -> source.view().isNode(peer)).isPresent()) {
-      KnownAddresses.of(address).ifPresent(from -> callers.put(peer, from));
+      KnownAddresses.of(address).ifPresent(from -> callerAddresses.put(peer, from));
     }
   }
 

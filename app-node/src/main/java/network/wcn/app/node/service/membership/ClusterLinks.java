@@ -50,27 +50,27 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
   private final PeerConnectionPolicy policy;
   private final Function<ClusterView, OptionalInt> findOwnSlot;
   private final BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot;
-  private final Function<NodeEndpoint, LinkTarget> targets;
+  private final Function<NodeEndpoint, LinkTarget> targetOf;
   private final LinkPool<LinkTarget> links;
   private final OperatorLink database;
   private final Ticker ticker;
   private volatile Snapshot snapshot = new Snapshot(OptionalInt.empty(), List.of());
 
   @GuardedBy("this")
-  private List<List<LinkTarget>> nodes = List.of();
+  private List<List<LinkTarget>> targetsBySlot = List.of();
 
-  /** Indexed by slot, like {@link #nodes}. */
+  /** Indexed by slot, like {@link #targetsBySlot}. */
   @GuardedBy("this")
   private List<Optional<ClusterOperator>> operators = List.of();
 
   @GuardedBy("this")
-  private ToDoubleFunction<OperatorId> stake = _ -> 0;
+  private ToDoubleFunction<OperatorId> stakeOf = _ -> 0;
 
   @GuardedBy("this")
   private Set<LinkTarget> chosenNodes = Set.of();
 
   @GuardedBy("this")
-  private long chosenNanos;
+  private long lastChoiceNanos;
 
   private volatile Optional<ClusterView> latestView = Optional.empty();
 
@@ -86,7 +86,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
       Function<ClusterView, OptionalInt> findOwnSlot,
       BiFunction<ClusterView, Integer, List<NodeEndpoint>> nodesOfSlot,
       OperatorLink database,
-      Function<NodeEndpoint, LinkTarget> targets,
+      Function<NodeEndpoint, LinkTarget> targetOf,
       RpcTransport transport,
       LinkSettings settings,
       Ticker ticker) {
@@ -94,7 +94,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
     this.findOwnSlot = findOwnSlot;
     this.nodesOfSlot = nodesOfSlot;
     this.database = database;
-    this.targets = targets;
+    this.targetOf = targetOf;
     this.links = new LinkPool<>(transport, settings, target -> target);
     this.ticker = ticker;
   }
@@ -103,9 +103,9 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
   public synchronized void onView(ClusterView view, Optional<ContractEvent> change) {
     latestView = Optional.of(view);
     OptionalInt ownSlot = findOwnSlot.apply(view);
-    nodes = targetsIn(view, ownSlot);
+    targetsBySlot = targetsIn(view, ownSlot);
     operators = view.operators();
-    connect(choose(chosenNodes, 0), ownSlot);
+    connect(chooseNodes(chosenNodes, 0), ownSlot);
   }
 
   /** Updates the links if the owner of a node has changed, which can happen without a new view. */
@@ -113,7 +113,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
     if (latestView.isPresent()) {
       OptionalInt ownSlot = findOwnSlot.apply(latestView.get());
       if (!ownSlot.equals(snapshot.ownSlot())
-          || !targetsIn(latestView.get(), ownSlot).equals(nodes)) {
+          || !targetsIn(latestView.get(), ownSlot).equals(targetsBySlot)) {
         onView(latestView.get(), Optional.empty());
       }
     }
@@ -125,7 +125,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
       boolean isOwn = ownSlot.equals(OptionalInt.of(slot));
       listed.add(
           (isOwn ? List.<NodeEndpoint>of() : nodesOfSlot.apply(view, slot))
-              .stream().map(targets).filter(target -> target.address().getPort() > 0).toList());
+              .stream().map(targetOf).filter(target -> target.address().getPort() > 0).toList());
     }
     return listed;
   }
@@ -134,29 +134,29 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
    * Sets the stake weights that decide which operators are preferred when connections are limited.
    */
   public synchronized void setStakeWeights(ToDoubleFunction<OperatorId> stakeWeight) {
-    stake = stakeWeight;
+    stakeOf = stakeWeight;
   }
 
   /** Replaces unreachable nodes with others, if the cluster has more nodes than we connect to. */
   public synchronized void replaceUnreachableNodes() {
     refresh();
     Set<LinkTarget> open = chosenNodes.stream().filter(links::isOpen).collect(Collectors.toSet());
-    Set<LinkTarget> next = choose(open, (ticker.nanos() - chosenNanos) / 1e9);
+    Set<LinkTarget> next = chooseNodes(open, (ticker.nanos() - lastChoiceNanos) / 1e9);
     if (!next.equals(chosenNodes)) {
       connect(next, snapshot.ownSlot());
     }
   }
 
   @GuardedBy("this")
-  private Set<LinkTarget> choose(Set<LinkTarget> connected, double elapsedSeconds) {
-    chosenNanos = ticker.nanos();
+  private Set<LinkTarget> chooseNodes(Set<LinkTarget> connected, double elapsedSeconds) {
+    lastChoiceNanos = ticker.nanos();
     double[] stakes =
         operators.stream()
             .map(slot -> slot.map(ClusterOperator::id).orElse(OperatorId.ZERO))
-            .mapToDouble(stake)
+            .mapToDouble(stakeOf)
             .toArray();
     return policy.choose(
-        nodes,
+        targetsBySlot,
         slot -> stakes[slot],
         connected,
         elapsedSeconds,
@@ -168,7 +168,7 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
     chosenNodes = next;
     links.keep(next);
     List<OperatorLink> bySlot = new ArrayList<>();
-    for (List<LinkTarget> operatorNodes : nodes) {
+    for (List<LinkTarget> operatorNodes : targetsBySlot) {
       List<RpcLink> nodeLinks =
           operatorNodes.stream().map(links::link).flatMap(Optional::stream).toList();
       bySlot.add(new OperatorLink(nodeLinks, ReplicaCall.TIMEOUT, ticker));

@@ -58,7 +58,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
 
   private final ClusterContract contract;
   private final ViewSuccession succession;
-  private final Function<ClusterView, Collection<ContractView>> peers;
+  private final Function<ClusterView, Collection<ContractView>> fetchPeerViews;
   private final Duration pollInterval;
   private final Ticker ticker;
   private final Metrics.Counter invalidations;
@@ -66,7 +66,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
       new ArrayBlockingQueue<>(MAX_QUEUED_EVENTS);
   private final List<Listener> listeners = new CopyOnWriteArrayList<>();
   private final AtomicBoolean isReorganised = new AtomicBoolean();
-  private final RateLimiter refreshes = RateLimiter.of("view", REFRESH_RATE);
+  private final RateLimiter refreshLimiter = RateLimiter.of("view", REFRESH_RATE);
   private final ClusterContract.Subscription subscription;
   private final Thread thread;
   private volatile ClusterView current;
@@ -90,12 +90,12 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
   public ClusterTracker(
       ClusterContract contract,
       ClusterViewReader reader,
-      Function<ClusterView, Collection<ContractView>> peers,
+      Function<ClusterView, Collection<ContractView>> fetchPeerViews,
       Duration pollInterval,
       Ticker ticker,
       Metrics metrics) {
     this.contract = contract;
-    this.peers = peers;
+    this.fetchPeerViews = fetchPeerViews;
     this.pollInterval = pollInterval;
     this.ticker = ticker;
     this.invalidations = metrics.counter("wcn_node_cluster_view_invalidation");
@@ -114,7 +114,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
     metrics.gauge("wcn_node_key_space_namespaces", () -> current.keySpaces().entries().size());
     metrics.gauge("wcn_node_cluster_version", () -> current.version().doubleValue());
     metrics.gauge("wcn_node_keyspace_version", () -> (double) current.contract().keyspaceVersion());
-    this.thread = Thread.ofPlatform().name("cluster").daemon().unstarted(this::follow);
+    this.thread = Thread.ofPlatform().name("cluster").daemon().unstarted(this::trackUntilClosed);
   }
 
   /** Returns the contract's view, which must be valid. */
@@ -137,7 +137,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
 
   @Override
   public void refresh() {
-    if (refreshes.acquirePermission()) {
+    if (refreshLimiter.acquirePermission()) {
       // A full queue makes the tracker read the view anyway.
       var _ = events.offer(Optional.empty());
     }
@@ -167,7 +167,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
 
     @Override
     public void onReorganisation() {
-      events.clear(); // The reorganization may have reverted them.
+      events.clear(); // The reorganization may have reverted the queued events.
       isReorganised.set(true);
       offer(Optional.empty());
     }
@@ -186,7 +186,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
     }
   }
 
-  private void follow() {
+  private void trackUntilClosed() {
     Duration pause = pollInterval;
     int failures = 0;
     while (!isClosed) {
@@ -209,7 +209,7 @@ public final class ClusterTracker implements ViewSource, AutoCloseable {
             .setCause(fault)
             .log("The chain cannot be read");
         succession
-            .onPeerViews(peers.apply(current))
+            .onPeerViews(fetchPeerViews.apply(current))
             .ifPresent(verdict -> applyVerdict(verdict, Optional.empty()));
       } catch (InterruptedException _) {
         // Only close() interrupts, and ends the loop.

@@ -36,7 +36,13 @@ import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a node's {@link RepairDriver}: one thread checks in with the database, and one repairs. */
+/**
+ * Runs anti-entropy for the operator's database, as the {@link RepairDriver} directs.
+ *
+ * <p>One thread regularly checks in with the database: it reports the repair history, and learns
+ * whether this node holds the repair lease. A second thread runs the sessions that compare the
+ * database with other replicas.
+ */
 public final class RepairService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RepairService.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
@@ -125,32 +131,35 @@ public final class RepairService implements AutoCloseable {
       driver = Optional.empty();
       return POLL_INTERVAL;
     }
-    RepairDriver current =
+    RepairDriver activeDriver =
         driver
             .filter(known -> known.neighbours().areCurrent(view, slot.getAsInt()))
             .orElseGet(
                 () -> new RepairDriver(id, Neighbours.of(view, slot.getAsInt(), ShardSet.ALL)));
-    driver = Optional.of(current);
+    driver = Optional.of(activeDriver);
     boolean isConfirmed =
-        current.isViewConfirmed() || viewEvidence.get().confirms(view.contract(), slot.getAsInt());
+        activeDriver.isViewConfirmed()
+            || viewEvidence.get().confirms(view.contract(), slot.getAsInt());
     RepairRequest request;
-    synchronized (current) {
+    synchronized (activeDriver) {
       if (isConfirmed) {
-        current.onViewConfirmed();
+        activeDriver.onViewConfirmed();
       }
       request =
-          current.checkIn(replicas::reaches, clockCheck.isWrong()).withReleases(releases.get());
+          activeDriver
+              .checkIn(replicas::reaches, clockCheck.isWrong())
+              .withReleases(releases.get());
     }
-    long askedNanos = ticker.nanos();
+    long requestNanos = ticker.nanos();
     RepairReply reply = RepairCalls.ask(database, request, ticker);
-    onLease.accept(CaughtUpLease.of(reply, current.neighbours(), askedNanos));
+    onLease.accept(CaughtUpLease.of(reply, activeDriver.neighbours(), requestNanos));
     if (reply instanceof RepairReply.Status status) {
-      synchronized (current) {
-        current.onStatus(status, clock.unixSeconds());
+      synchronized (activeDriver) {
+        activeDriver.onStatus(status, clock.unixSeconds());
       }
       if (!status.isCaughtUp()) {
         LockSupport.unpark(repairThread);
-      } else if (CatchUp.of(status, current.neighbours()) == CatchUp.COMPLETE
+      } else if (CatchUp.of(status, activeDriver.neighbours()) == CatchUp.COMPLETE
           && catchUp() != CatchUp.COMPLETE) {
         log.atInfo()
             .addKeyValue("fetched_records", status.progress().fetched())
@@ -169,18 +178,18 @@ public final class RepairService implements AutoCloseable {
     return driver.filter(_ -> status().isPresent()).map(this::step).orElse(POLL_INTERVAL);
   }
 
-  private Duration step(RepairDriver current) {
+  private Duration step(RepairDriver activeDriver) {
     Optional<RepairSession> session;
     long startNanos = ticker.nanos();
-    synchronized (current) {
+    synchronized (activeDriver) {
       session =
-          current.next(
+          activeDriver.next(
               slot -> replicas.operator(slot).isReachable(), clock.unixSeconds(), startNanos);
     }
     if (session.isEmpty()) {
       return POLL_INTERVAL;
     }
-    int ownSlot = current.neighbours().ownSlot();
+    int ownSlot = activeDriver.neighbours().ownSlot();
     RepairSession repair = session.get();
     RepairSession.Step step = finishStep(repair, repair.step(clock.unixSeconds()), ownSlot);
     if (step instanceof RepairSession.Step.Voting(var reads)) {
@@ -190,9 +199,9 @@ public final class RepairService implements AutoCloseable {
     }
     long endNanos = ticker.nanos();
     Duration pause;
-    synchronized (current) {
+    synchronized (activeDriver) {
       pause =
-          current.onStep(
+          activeDriver.onStep(
               repair, step, Duration.ofNanos(endNanos - startNanos), clock.unixSeconds(), endNanos);
     }
     if (step instanceof RepairSession.Step.Advanced(var progress)) {
@@ -242,7 +251,7 @@ public final class RepairService implements AutoCloseable {
     boolean isOutdated = reply instanceof RepairReply.Status && status().isEmpty();
     return driver
         .filter(_ -> !isOutdated)
-        .map(current -> CatchUp.of(reply, current.neighbours()))
+        .map(activeDriver -> CatchUp.of(reply, activeDriver.neighbours()))
         .orElse(CatchUp.RUNNING);
   }
 
@@ -251,9 +260,9 @@ public final class RepairService implements AutoCloseable {
     if (!replicas.operator(slot).isReachable()) {
       return Optional.of("it cannot be reached");
     }
-    return driver.flatMap(current -> {
-      synchronized (current) {
-        return current.problem(slot);
+    return driver.flatMap(activeDriver -> {
+      synchronized (activeDriver) {
+        return activeDriver.problem(slot);
       }
     });
   }

@@ -41,13 +41,13 @@ public final class RewardsPoller implements AutoCloseable {
 
   private final RewardsSettings settings;
   private final Supplier<IncentiveContracts> connector;
-  private final OpenNetworkStatus open;
+  private final OpenNetworkStatus openNetwork;
   private final Ticker ticker;
   private final Thread thread = Thread.ofVirtual().name("rewards").unstarted(this::pollForever);
   private volatile Supplier<Optional<OperatorId>> ownOperator = Optional::empty;
   private volatile Optional<RewardSummary> summary = Optional.empty();
   private volatile Map<OperatorId, Double> stakeWeights = Map.of();
-  private volatile long readNanos;
+  private volatile long lastPollNanos;
 
   /**
    * @param connector opens a connection, which is closed after each poll
@@ -55,13 +55,13 @@ public final class RewardsPoller implements AutoCloseable {
   public RewardsPoller(
       RewardsSettings settings,
       Supplier<IncentiveContracts> connector,
-      OpenNetworkStatus open,
+      OpenNetworkStatus openNetwork,
       Ticker ticker) {
     this.settings = settings;
     this.connector = connector;
-    this.open = open;
+    this.openNetwork = openNetwork;
     this.ticker = ticker;
-    this.readNanos = ticker.nanos();
+    this.lastPollNanos = ticker.nanos();
   }
 
   /** Starts polling, if the settings name a contract. */
@@ -74,7 +74,7 @@ public final class RewardsPoller implements AutoCloseable {
   }
 
   private void registerGauges(Metrics metrics) {
-    metrics.gauge("wcn_rewards_age_seconds", () -> (ticker.nanos() - readNanos) / 1e9);
+    metrics.gauge("wcn_rewards_age_seconds", () -> (ticker.nanos() - lastPollNanos) / 1e9);
     metrics.gauge("wcn_stake_weight", summaryGauge(rewards -> tokens(rewards.weight())));
     metrics.gauge(
         "wcn_stake_min_weight", summaryGauge(rewards -> tokens(rewards.minStakeWeight())));
@@ -166,11 +166,14 @@ public final class RewardsPoller implements AutoCloseable {
           settings
               .stakingAccount()
               .or(ownOperator)
-              .or(open::ownOperator)
+              .or(openNetwork::ownOperator)
               .map(account -> RewardSummary.read(contracts, account, oracle));
       stakeWeights =
-          open.roster().map(RewardsPoller::weights).orElseGet(() -> readStakeWeights(contracts));
-      readNanos = ticker.nanos();
+          openNetwork
+              .roster()
+              .map(RewardsPoller::weights)
+              .orElseGet(() -> readStakeWeights(contracts));
+      lastPollNanos = ticker.nanos();
     } catch (RuntimeException e) {
       log.atWarn().addKeyValue("reason", e.getMessage()).log("Stake and rewards could not be read");
     }
@@ -182,7 +185,7 @@ public final class RewardsPoller implements AutoCloseable {
    */
   private void pollOpenNetwork(IncentiveContracts contracts) {
     try {
-      contracts.open().map(OpenNetworkSummary::read).ifPresent(open::update);
+      contracts.open().map(OpenNetworkSummary::read).ifPresent(openNetwork::update);
     } catch (RuntimeException e) {
       log.atWarn()
           .addKeyValue("reason", e.getMessage())
@@ -228,7 +231,7 @@ public final class RewardsPoller implements AutoCloseable {
                             .json()
                             .put(
                                 "age_seconds",
-                                TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - readNanos)))
+                                TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - lastPollNanos)))
                     + "\n"))
         .orElseGet(
             () -> HttpReply.json(503, "{\"error\":\"the contracts have not been read yet\"}\n"));

@@ -223,11 +223,10 @@ public final class NodeDoctor {
     ownSlot.ifPresent(slots::remove);
     Map<Integer, JsonNode> answers = askOperators(view, slots, inspector);
     int reached = answers.size();
+    Verdict verdictIfSomeAreMissing = 2 * reached < slots.size() ? Verdict.FAIL : Verdict.WARN;
     checkup.add(
         "other operators",
-        reached == slots.size()
-            ? Verdict.OK
-            : 2 * reached < slots.size() ? Verdict.FAIL : Verdict.WARN,
+        reached == slots.size() ? Verdict.OK : verdictIfSomeAreMissing,
         reached + " of " + slots.size() + " can be reached",
         "allow outgoing UDP from this machine to all operators; if they are also"
             + " unreachable from elsewhere, they are down");

@@ -57,6 +57,10 @@ public final class DataRelay {
   private final ClockCheck clockCheck;
   private final Ticker ticker;
   private final TransferTimeouts timeouts;
+
+  /**
+   * Limits concurrent rebuild transfers, keyed by the slots of the operators that list the caller.
+   */
   private final Map<List<Integer>, Semaphore> rebuildPermits = new ConcurrentHashMap<>();
 
   public DataRelay(

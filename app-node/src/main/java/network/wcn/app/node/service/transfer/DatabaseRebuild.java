@@ -45,7 +45,7 @@ public final class DatabaseRebuild {
    * Identifies this command to the operator's nodes, which then leave the copying to it. It cannot
    * collide with a node's peer ID, because it contains a word instead of a key.
    */
-  private static final PeerId SELF =
+  private static final PeerId COMMAND_PEER_ID =
       new PeerId(Bytes.of(new byte[] {0, 6}).concat(Bytes.utf8("resync")));
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -85,11 +85,12 @@ public final class DatabaseRebuild {
               disputes);
       requireOwnDatabase(database, operator, tracker.view());
       int shards = shardCountOf(operator, tracker.view());
-      TransferTimeouts streams =
+      TransferTimeouts timeouts =
           new TransferTimeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, adapters.ticker());
-      timer.every(Duration.ofSeconds(1), streams::closeStalled);
+      timer.every(Duration.ofSeconds(1), timeouts::closeStalled);
       OwnShards ownShards = new OwnShards(database, adapters.ticker());
-      MigrationDriver driver = new MigrationDriver(SELF, false, operator::slotIn, ShardSet.ALL);
+      MigrationDriver driver =
+          new MigrationDriver(COMMAND_PEER_ID, /* signs= */ false, operator::slotIn, ShardSet.ALL);
       driver.requestRebuild(allShardsMissing(ownShards));
       try (MigrationService service =
           new MigrationService(
@@ -106,7 +107,7 @@ public final class DatabaseRebuild {
                   disputes,
                   new ClockCheck(
                       adapters.clock(), adapters.ticker(), new Readiness(), adapters.metrics()),
-                  streams))) {
+                  timeouts))) {
         service.start();
         return await(() -> report(shards, service.progress(), tracker.view()), interval, progress);
       }

@@ -67,15 +67,15 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   private final MigrationDriver driver;
   private final Parts parts;
-  private final OwnShards shards;
-  private final TransferRecords records;
+  private final OwnShards ownShards;
+  private final TransferRecords transferRecords;
   private final DatabaseGate gate;
   private final FirstWrites firstWrites;
   private final Prober prober;
   private final ViewCheck viewCheck;
   private final TransferPace pace;
   private final Ticker ticker;
-  private final WorkerThreads threads = new WorkerThreads();
+  private final WorkerThreads workers = new WorkerThreads();
   private final Thread thread;
   private final DatabaseFailures databaseFailures;
   private Optional<ShardCopier> copier = Optional.empty();
@@ -109,8 +109,8 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     this.driver = driver;
     this.parts = parts;
     this.ticker = adapters.ticker();
-    this.shards = new OwnShards(parts.database, ticker);
-    this.records =
+    this.ownShards = new OwnShards(parts.database, ticker);
+    this.transferRecords =
         new TransferRecords(
             parts.database,
             adapters.settings().chain().contract(),
@@ -123,7 +123,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     this.firstWrites = new FirstWrites(ShardSet.ALL, gate::on);
     this.prober =
         new Prober(
-            threads,
+            workers,
             this::copier,
             slot -> parts.disputes.nodesOf(latestView.orElseThrow(), slot),
             new WriteCounts(inspector));
@@ -161,7 +161,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   @Override
   public void onView(ClusterView view, Optional<ContractEvent> change) {
-    threads.queueCallback(() -> follow(view));
+    workers.queueCallback(() -> follow(view));
   }
 
   private void follow(ClusterView view) {
@@ -221,15 +221,15 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
       while (true) {
         long now = nowUnixNanos();
         driver.onClockChecked(parts.clockCheck.isWrong());
-        driver.next(now).forEach(this::carryOut);
+        driver.next(now).forEach(this::executeEffect);
         firstWrites.nextProbes(now).forEach(this::probeForFirstWrites);
         MigrationStatus status = driver.status(now);
 
-        publish(status);
+        publishProgress(status);
         if (status.phase() == MigrationStatus.Phase.IDLE && gate.replica().acceptsClientWrites()) {
           closeCopier();
         }
-        threads.runCallbacks(
+        workers.runCallbacks(
             gate.replica().acceptsClientWrites() ? POLL_INTERVAL : STARTUP_POLL_INTERVAL);
       }
     } catch (InterruptedException _) {
@@ -241,25 +241,25 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     return KeyspaceSchedule.unixNanos(parts.adapters.clock().unixMicros());
   }
 
-  private void carryOut(MigrationEffect effect) {
+  private void executeEffect(MigrationEffect effect) {
     switch (effect) {
       case MigrationEffect.Check(MissingShards known) ->
           runStep(() -> {
-            MissingShards answer = shards.syncMissingShards(known).orElse(known);
+            MissingShards answer = ownShards.syncMissingShards(known).orElse(known);
             return () -> onMissingShards(answer);
           });
       case MigrationEffect.Load _ ->
           runStep(() -> {
-            Optional<TransferRecord> found = records.load();
+            Optional<TransferRecord> found = transferRecords.load();
             return () -> driver.recordLoaded(found, nowUnixNanos());
           });
       case MigrationEffect.Save(TransferRecord record) ->
           runStep(() -> {
-            records.save(record);
+            transferRecords.save(record);
             return () -> driver.recordSaved(nowUnixNanos());
           });
       case MigrationEffect.ConfirmView _ ->
-          threads.start(
+          workers.start(
               "confirm-view",
               () -> {
                 ViewEvidence evidence = viewCheck.gather();
@@ -267,18 +267,18 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
               });
       case MigrationEffect.Announce(List<ShardChange> changes) ->
           runStep(() -> {
-            changes.forEach(shards::announce);
+            changes.forEach(ownShards::announce);
             return driver::announced;
           });
-      case MigrationEffect.DropShards(ShardChange old) ->
+      case MigrationEffect.DropShards(ShardChange change) ->
           runStep(() -> {
-            shards.dropShards(old);
+            ownShards.dropShards(change);
             return () -> driver.shardsDropped(nowUnixNanos());
           });
       case MigrationEffect.Complete(long migration, ShardChange arrival) -> {
         boolean hasCopied = driver.status(nowUnixNanos()).shards() > 0;
         runStep(() -> {
-          shards.announce(arrival);
+          ownShards.announce(arrival);
           reportCompletion(migration, hasCopied);
           return () -> driver.completionAccepted(nowUnixNanos());
         });
@@ -318,7 +318,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     TransferSchedule.Attempt attempt = effect.attempt();
     ShardCopier activeCopier = copier();
     ClusterView view = latestView.orElseThrow();
-    threads.start(
+    workers.start(
         "pull-" + attempt.id(),
         () -> {
           try {
@@ -348,7 +348,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   }
 
   private void runStep(Step step) {
-    threads.start(
+    workers.start(
         "migration-step",
         () -> {
           try {
@@ -358,7 +358,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
               report.run();
             };
           } catch (LinkException e) {
-            return () -> onDatabaseUnanswered(e);
+            return () -> onDatabaseUnreachable(e);
           } catch (TransferException | MalformedMessageException e) {
             return failureReport(String.valueOf(e.getMessage()));
           } catch (ChainException e) {
@@ -370,7 +370,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         });
   }
 
-  private void onDatabaseUnanswered(LinkException fault) {
+  private void onDatabaseUnreachable(LinkException fault) {
     if (databaseFailures.isDownAfterFailure()) {
       failureReport("the operator's database does not answer: " + fault.getMessage()).run();
     } else {
@@ -407,7 +407,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     }
   }
 
-  private void publish(MigrationStatus status) {
+  private void publishProgress(MigrationStatus status) {
     if (status.phase() == MigrationStatus.Phase.STANDING_BY
         && !status.otherDriver().equals(otherDriver)) {
       log.atWarn()

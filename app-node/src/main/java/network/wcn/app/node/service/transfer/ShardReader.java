@@ -107,10 +107,10 @@ final class ShardReader {
    * @throws MissedException if the source refuses or fails
    */
   boolean holdsAny(ShardSet shards) throws MissedException {
-    try (FrameStream in = open()) {
-      request(in, shards, true);
+    try (FrameStream stream = open()) {
+      request(stream, shards, /* isSelective= */ true);
       while (true) {
-        switch (next(in)) {
+        switch (next(stream)) {
           case ReadDataMessage.Item(DataItem.Frame frame)
               when TransferRecords.isInternal(frame.recordKey()) -> {}
           case ReadDataMessage.Item(DataItem.Done _) -> {
@@ -136,7 +136,7 @@ final class ShardReader {
   /**
    * Hands all records of {@code shards} to {@code receiver}.
    *
-   * @throws MissedException unless the source has confirmed the end
+   * @throws MissedException unless the source confirms that it has sent all records
    */
   void read(ShardSet shards, Receiver receiver) throws MissedException {
     try {
@@ -154,9 +154,9 @@ final class ShardReader {
 
   /** Reads the shards in one stream. Returns false if it gave up after skipping too many bytes. */
   private boolean readInOneCall(ShardSet shards, Receiver receiver) throws MissedException {
-    try (FrameStream in = open()) {
-      request(in, shards, scope != Scope.ALL || shards.ranges().size() > 1);
-      return receive(in, shards, receiver);
+    try (FrameStream stream = open()) {
+      request(stream, shards, scope != Scope.ALL || shards.ranges().size() > 1);
+      return receive(stream, shards, receiver);
     }
   }
 
@@ -166,10 +166,10 @@ final class ShardReader {
   }
 
   /** Asks for shards, and waits until the source has accepted. */
-  private void request(FrameStream in, ShardSet shards, boolean isSelective)
+  private void request(FrameStream stream, ShardSet shards, boolean isSelective)
       throws MissedException {
     ShardSet.Range span = spanOf(shards);
-    in.send(
+    stream.send(
         DataTransferCodec.encodeRequest(
             new ReadDataRequest(
                 span.first().firstPosition(),
@@ -178,8 +178,8 @@ final class ShardReader {
                 isSelective ? Optional.of(shards) : Optional.empty(),
                 scope == Scope.INCOMPLETE,
                 scope == Scope.VERIFIED)));
-    in.finish();
-    switch (next(in)) {
+    stream.finish();
+    switch (next(stream)) {
       case ReadDataMessage.Accepted _ -> {}
       case ReadDataMessage.Refused(Refusal why) -> throw refused(why);
       case ReadDataMessage.Failed(Refusal why) -> throw failedMidway(why);
@@ -193,15 +193,15 @@ final class ShardReader {
     return new ShardSet.Range(ranges.getFirst().first(), ranges.getLast().last());
   }
 
-  private static boolean receive(FrameStream in, ShardSet shards, Receiver receiver)
+  private static boolean receive(FrameStream stream, ShardSet shards, Receiver receiver)
       throws MissedException {
     ShardSet.Range span = spanOf(shards);
-    long count = 0;
+    long receivedCount = 0;
     long skippedBytes = 0;
     while (true) {
-      switch (next(in)) {
+      switch (next(stream)) {
         case ReadDataMessage.Item(DataItem.Frame frame) -> {
-          count++;
+          receivedCount++;
           // Decode here, because our database would abort the transfer on a malformed record.
           RecordKey key = frame.recordKey();
           Optional<StoredRecord> record = frame.record();
@@ -215,9 +215,12 @@ final class ShardReader {
           }
         }
         case ReadDataMessage.Item(DataItem.Done(long announced)) -> {
-          if (announced != count) {
+          if (announced != receivedCount) {
             throw new MissedException(
-                "it announced " + Long.toUnsignedString(announced) + " records and sent " + count,
+                "it announced "
+                    + Long.toUnsignedString(announced)
+                    + " records and sent "
+                    + receivedCount,
                 UNUSABLE);
           }
           return true;
@@ -229,8 +232,8 @@ final class ShardReader {
     }
   }
 
-  private static ReadDataMessage next(FrameStream in) throws MissedException {
-    Optional<Bytes> frame = in.receive();
+  private static ReadDataMessage next(FrameStream stream) throws MissedException {
+    Optional<Bytes> frame = stream.receive();
     if (frame.isEmpty()) {
       throw new MissedException("the transfer ended too early", FAILED);
     }
