@@ -61,7 +61,9 @@ public final class ClientApp {
     this(settings, connector, lifecycle, readiness, new ServedPorts(lifecycle));
   }
 
-  /** For a server that runs inside a larger process, and may share its HTTP port. */
+  /**
+   * Creates the parts of a server that runs inside a larger process, and may share its HTTP port.
+   */
   public ClientApp(
       ClientAppSettings settings,
       Supplier<WcnClient> connector,
@@ -115,7 +117,8 @@ public final class ClientApp {
   }
 
   /**
-   * Opens the namespace, with retries: a verified one needs several nodes, but connecting only one.
+   * Opens the namespace. Retries, because a verified namespace needs several nodes, and the client
+   * may so far have reached only one.
    */
   private Records open(NamespaceChoice namespace) {
     while (true) {

@@ -85,9 +85,9 @@ public final class Devnet {
   }
 
   /**
-   * Forces online each Java database whose operator has a node of the reference, because such a
-   * node cannot tell the database that it misses no shards. Only for a new network, which has no
-   * data.
+   * Marks a Java database as complete if its operator runs a reference node. Normally a node
+   * confirms that its database lacks no shards, but a reference node cannot. This is safe only in a
+   * new network, which has no data.
    */
   void forceNewDatabasesOnline() {
     DevnetFile file = network.read();
@@ -104,15 +104,15 @@ public final class Devnet {
 
   /** Starts every process and waits until all are ready. {@code progress} gets a line per step. */
   void start(Consumer<String> progress) {
-    long began = System.nanoTime();
+    long startNanos = System.nanoTime();
     DevnetFile file = network.read();
     List<ServerName> databases = servers().stream().filter(ServerName::isDatabase).toList();
     List<ServerName> nodes = servers().stream().filter(name -> !name.isDatabase()).toList();
     DevnetChain chain = new DevnetChain(file);
     boolean isRaft = ChainKind.of(file) == ChainKind.RAFT;
     progress.accept(
-        line(
-            began,
+        progressLine(
+            startNanos,
             "starting the " + (isRaft ? "voters" : "chain") + " on port " + file.chain().port()));
     if (isRaft) {
       chain.initNewVoters(new ServerCommand(network.directory(), file));
@@ -121,7 +121,7 @@ public final class Devnet {
     }
     infrastructure().forEach(processes::start);
     databases.forEach(processes::start);
-    progress.accept(line(began, "starting " + databases.size() + " databases"));
+    progress.accept(progressLine(startNanos, "starting " + databases.size() + " databases"));
     awaitReady(infrastructure());
     if (isRaft) {
       chain.deployOnVoters();
@@ -130,7 +130,7 @@ public final class Devnet {
     if (file.findIncentives()
         .filter(incentives -> incentives.rewardsAddress() == null)
         .isPresent()) {
-      progress.accept(line(began, "deploying the contracts of stake and rewards"));
+      progress.accept(progressLine(startNanos, "deploying the contracts of stake and rewards"));
       new DevnetIncentives(network).deploy();
     }
     if (file.hasNoOwner()) {
@@ -138,18 +138,18 @@ public final class Devnet {
       clock.storeOffset(clock.now());
     }
     nodes.forEach(processes::start);
-    progress.accept(line(began, "starting " + nodes.size() + " nodes"));
-    awaitReady(databases, waiting -> progress.accept(line(began, waiting)));
-    progress.accept(line(began, "all databases are ready"));
-    awaitReady(nodes, waiting -> progress.accept(line(began, waiting)));
-    progress.accept(line(began, "all nodes are ready"));
+    progress.accept(progressLine(startNanos, "starting " + nodes.size() + " nodes"));
+    awaitReady(databases, waiting -> progress.accept(progressLine(startNanos, waiting)));
+    progress.accept(progressLine(startNanos, "all databases are ready"));
+    awaitReady(nodes, waiting -> progress.accept(progressLine(startNanos, waiting)));
+    progress.accept(progressLine(startNanos, "all nodes are ready"));
     if (file.findIncentives().isPresent()) {
       start(ServerName.ORACLE);
-      progress.accept(line(began, "the oracle is ready"));
+      progress.accept(progressLine(startNanos, "the oracle is ready"));
     }
     if (!apps().isEmpty()) {
       start(apps());
-      progress.accept(line(began, "ready: " + String.join(", ", file.apps())));
+      progress.accept(progressLine(startNanos, "ready: " + String.join(", ", file.apps())));
     }
   }
 
@@ -161,8 +161,8 @@ public final class Devnet {
     }
   }
 
-  private static String line(long began, String what) {
-    return String.format(Locale.ROOT, "[%4.1f s] %s", (System.nanoTime() - began) / 1e9, what);
+  private static String progressLine(long startNanos, String what) {
+    return String.format(Locale.ROOT, "[%4.1f s] %s", (System.nanoTime() - startNanos) / 1e9, what);
   }
 
   /** Fails if a process of this network runs already, or if one of its ports is taken. */
@@ -182,7 +182,7 @@ public final class Devnet {
         .filter(port -> port > file.chain().port())
         .forEach(port -> taken.addAll(MachineChecks.takenPorts(port)));
     file.findIncentives()
-        .ifPresent(own -> taken.addAll(MachineChecks.takenPorts(own.oraclePort())));
+        .ifPresent(incentives -> taken.addAll(MachineChecks.takenPorts(incentives.oraclePort())));
     for (NamedServer named :
         Stream.concat(file.servers().stream(), new DevnetApps(file).servers().stream()).toList()) {
       DevnetFile.Server server = named.server();

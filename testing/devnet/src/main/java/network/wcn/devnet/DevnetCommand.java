@@ -107,11 +107,12 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     /** Returns the network on which a subcommand works. */
     final Devnet devnet() {
       // Otherwise "devnet --dir DIR stop" would stop the default network.
-      List<OptionSpec> early = command().parent().commandLine().getParseResult().matchedOptions();
-      if (!early.isEmpty()) {
+      List<OptionSpec> misplacedOptions =
+          command().parent().commandLine().getParseResult().matchedOptions();
+      if (!misplacedOptions.isEmpty()) {
         throw wrongUsage(
             "%s has no effect before \"%s\"; options go after it"
-                .formatted(early.getFirst().longestName(), command().name()));
+                .formatted(misplacedOptions.getFirst().longestName(), command().name()));
       }
       Devnet devnet = new Devnet(directory());
       if (!devnet.network().exists()) {
@@ -127,10 +128,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     final List<ServerName> select(String text, boolean running) {
       ServerSelection selection = checked(() -> ServerSelection.parse(text));
       Devnet devnet = devnet();
-      Set<ServerName> up = devnet.running().keySet();
+      Set<ServerName> runningServers = devnet.running().keySet();
       List<ServerName> names =
           selection.in(devnet.network().read()).stream()
-              .filter(name -> up.contains(name) == running)
+              .filter(name -> runningServers.contains(name) == running)
               .toList();
       if (names.isEmpty()) {
         throw new CommandException(
@@ -247,10 +248,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
   @Command(
       name = "status",
       description = "Shows every server of a network; exit status 1 unless all are ready.")
-  int status(@Mixin DirectoryOption where) {
-    List<DevnetTable.Row> rows = new DevnetTable(where.devnet()).rows();
+  int status(@Mixin DirectoryOption options) {
+    List<DevnetTable.Row> rows = new DevnetTable(options.devnet()).rows();
     boolean allReady = rows.stream().allMatch(row -> row.state().equals("ready"));
-    where.answer(
+    options.answer(
         String.join("\n", DevnetTable.lines(rows)),
         new JsonObject()
             .put("ready", allReady)
@@ -263,25 +264,25 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       description =
           "Gracefully stops all processes of a network, or only the named ones. Data is kept.")
   void stop(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(paramLabel = "SERVER", arity = "0..1", description = SERVERS)
           Optional<String> servers) {
     int forced =
         servers.isPresent()
-            ? where.devnet().stop(where.select(servers.get(), true))
-            : where.devnet().stop();
-    where.answer(
+            ? options.devnet().stop(options.select(servers.get(), /* running= */ true))
+            : options.devnet().stop();
+    options.answer(
         forced == 0 ? "stopped" : "stopped, " + forced + " processes by force",
         new JsonObject().put("stopped", true).put("forced", forced));
   }
 
   @Command(name = "kill", description = "Kills a server or a whole region, as a crash would.")
   void kill(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(paramLabel = "SERVER", description = SERVERS) String servers) {
-    List<ServerName> names = where.select(servers, true);
-    where.devnet().kill(names);
-    where.answer(
+    List<ServerName> names = options.select(servers, /* running= */ true);
+    options.devnet().kill(names);
+    options.answer(
         "killed " + String.join(", ", texts(names)),
         new JsonObject().put("killed", servers).put("servers", texts(names)));
   }
@@ -290,11 +291,11 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       name = "start",
       description = "Starts a server or a whole region again, and waits until it is ready.")
   void start(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(paramLabel = "SERVER", description = SERVERS) String servers) {
-    List<ServerName> names = where.select(servers, false);
-    where.devnet().start(names);
-    where.answer(
+    List<ServerName> names = options.select(servers, /* running= */ false);
+    options.devnet().start(names);
+    options.answer(
         "started " + String.join(", ", texts(names)),
         new JsonObject().put("started", servers).put("servers", texts(names)));
   }
@@ -309,7 +310,7 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
           "Adds a new operator with its own servers, or one that left earlier, and waits"
               + " until it has copied its share of the data.")
   void join(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(
               paramLabel = "N",
               arity = "0..1",
@@ -322,14 +323,16 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
           Optional<Program> program,
       @Mixin ReferenceOptions.Directory programs) {
     if (operator.isPresent() && (program.isPresent() || programs.isGiven())) {
-      throw where.wrongUsage(
+      throw options.wrongUsage(
           "--program and --reference are for a new operator; for others use wcn devnet switch");
     }
-    NetworkChanges changes = new NetworkChanges(where.devnet(), where);
-    ReferenceServers known = programs.applyTo(where.devnet().network().referenceServers());
-    int number = operator.orElseGet(() -> changes.add(program.orElse(Program.JAVA), known));
+    NetworkChanges changes = new NetworkChanges(options.devnet(), options);
+    ReferenceServers referenceServers =
+        programs.applyTo(options.devnet().network().referenceServers());
+    int number =
+        operator.orElseGet(() -> changes.add(program.orElse(Program.JAVA), referenceServers));
     changes.join(number);
-    where.answer("operator " + number + " joined", new JsonObject().put("joined", number));
+    options.answer("operator " + number + " joined", new JsonObject().put("joined", number));
   }
 
   @Command(
@@ -339,10 +342,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
         "Its servers keep running, and its nodes still serve clients."
       })
   void leave(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(paramLabel = "N", description = OPERATOR) int operator) {
-    new NetworkChanges(where.devnet(), where).leave(operator);
-    where.answer("operator " + operator + " left", new JsonObject().put("left", operator));
+    new NetworkChanges(options.devnet(), options).leave(operator);
+    options.answer("operator " + operator + " left", new JsonObject().put("left", operator));
   }
 
   @Command(
@@ -352,10 +355,10 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
         "A new operator takes its place and its number, and gets the data from the others."
       })
   void replace(
-      @Mixin DirectoryOption where,
+      @Mixin DirectoryOption options,
       @Parameters(paramLabel = "N", description = OPERATOR) int operator) {
-    new NetworkChanges(where.devnet(), where).replace(operator);
-    where.answer(
+    new NetworkChanges(options.devnet(), options).replace(operator);
+    options.answer(
         "operator " + operator + " was replaced", new JsonObject().put("replaced", operator));
   }
 
@@ -365,9 +368,9 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
         "Performs a rolling restart of all servers with the current build.",
         "If it is interrupted, call it again."
       })
-  void roll(@Mixin DirectoryOption where) {
-    new NetworkChanges(where.devnet(), where).roll();
-    where.answer("every server runs the current build", new JsonObject().put("rolled", true));
+  void roll(@Mixin DirectoryOption options) {
+    new NetworkChanges(options.devnet(), options).roll();
+    options.answer("every server runs the current build", new JsonObject().put("rolled", true));
   }
 
   @Command(
@@ -378,19 +381,19 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
             + " refill as its first node.",
         "The database must be running."
       })
-  int refill(@Mixin ServerOptions where) {
-    if (!where.server.isDatabase()) {
-      throw where.wrongUsage("a database name must look like 3/db, got " + where.server);
+  int refill(@Mixin ServerOptions options) {
+    if (!options.server.isDatabase()) {
+      throw options.wrongUsage("a database name must look like 3/db, got " + options.server);
     }
-    Devnet devnet = where.devnet();
+    Devnet devnet = options.devnet();
     DevnetFile file = devnet.network().read();
-    Map<String, String> asNode =
+    Map<String, String> nodeEnvironment =
         new ServerCommand(devnet.network().directory(), file)
-            .environment(file.find(ServerName.node(where.server.operator(), 1)).name());
+            .environment(file.find(ServerName.node(options.server.operator(), 1)).name());
     CommandLine refill =
-        CommandShell.of(new NodeCommand(asNode))
-            .setOut(where.command().commandLine().getOut())
-            .setErr(where.command().commandLine().getErr());
-    return where.isJson() ? refill.execute("refill", "--json") : refill.execute("refill");
+        CommandShell.of(new NodeCommand(nodeEnvironment))
+            .setOut(options.command().commandLine().getOut())
+            .setErr(options.command().commandLine().getErr());
+    return options.isJson() ? refill.execute("refill", "--json") : refill.execute("refill");
   }
 }

@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file {@code devnet.json}: everything that a client or node needs to take part in a devnet.
  *
- * @param chain where the contract is
+ * @param chain the chain or voters that store the cluster view
  * @param encryptionKey encrypts node addresses in the contract; 64 hex digits
  * @param client the client, which may use namespaces of every operator
- * @param operators in the order of their numbers, from 1 on
+ * @param operators the operators, ordered by their numbers, which start at 1
  * @param memoryMib the memory of all databases and nodes together
  * @param incentives absent on a network without rewards
  * @param replicas the replicas per shard in the first placement; absent if the network begins with
@@ -66,7 +66,7 @@ public record DevnetFile(
   }
 
   /**
-   * The contracts of stake and rewards, and the accounts that use them.
+   * The staking and rewards contracts, and the accounts that use them.
    *
    * @param rewardsAddress absent until the contracts are deployed
    * @param oracleSecretKey the key for the oracle's spot checks; absent if rewards were added to an
@@ -294,9 +294,11 @@ public record DevnetFile(
   }
 
   /** Returns a copy with these apps added. */
-  DevnetFile withApps(List<ServerName> more) {
+  DevnetFile withApps(List<ServerName> addedApps) {
     List<String> all =
-        Stream.concat(apps.stream(), more.stream().map(ServerName::toString)).distinct().toList();
+        Stream.concat(apps.stream(), addedApps.stream().map(ServerName::toString))
+            .distinct()
+            .toList();
     return new DevnetFile(
         chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all);
   }
@@ -315,13 +317,13 @@ public record DevnetFile(
    * yet.
    */
   DevnetFile withStranger(Operator operator, String stakingKey) {
-    DevnetFile grown = withOperator(operators.size() + 1, operator);
+    DevnetFile extended = withOperator(operators.size() + 1, operator);
     return new DevnetFile(
         chain,
         encryptionKey,
         client,
-        grown.operators,
-        grown.memoryMib,
+        extended.operators,
+        extended.memoryMib,
         findIncentives().orElseThrow().withStaker(stakingKey),
         replicas,
         apps);
@@ -340,8 +342,8 @@ public record DevnetFile(
     Server node = operators.getFirst().nodes().getFirst();
     String dir = Path.of(chain.dir()).resolveSibling(ServerName.ORACLE.toString()).toString();
     return findIncentives()
-        .map(own -> {
-          SecretKey key = own.auditKey().orElseGet(() -> SecretKey.parse(node.secretKey()));
+        .map(settings -> {
+          SecretKey key = settings.auditKey().orElseGet(() -> SecretKey.parse(node.secretKey()));
           return new NamedServer(
               ServerName.ORACLE,
               new Server(
@@ -350,7 +352,7 @@ public record DevnetFile(
                   node.address(),
                   0,
                   0,
-                  own.oraclePort(),
+                  settings.oraclePort(),
                   dir));
         });
   }

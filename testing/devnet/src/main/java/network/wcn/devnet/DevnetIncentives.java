@@ -42,7 +42,7 @@ final class DevnetIncentives {
   static final BigInteger OPERATOR_TOKENS = Tokens.wei(1_000_000);
   private static final BigInteger LOCKED_TOKENS = Tokens.wei(250_000);
   private static final int LOCK_WEEKS = 104;
-  private static final BigInteger FUNDS = Tokens.wei(10_000_000);
+  private static final BigInteger REWARD_FUNDS = Tokens.wei(10_000_000);
   private static final Duration REPORT_TIMEOUT = Duration.ofMinutes(2);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -75,8 +75,8 @@ final class DevnetIncentives {
   }
 
   /**
-   * Deploys everything and begins the first paid epoch. If that is interrupted, the next start
-   * deploys anew.
+   * Deploys everything and begins the first paid epoch. An interrupted deployment starts over when
+   * the devnet next starts.
    */
   void deploy() {
     DevnetFile file = network.read();
@@ -98,8 +98,8 @@ final class DevnetIncentives {
       IncentiveContracts owner = EvmIncentiveContracts.ofRewards(chain, rewards);
       send(
           owner,
-          new IncentiveCall.Approve(IncentiveContract.REWARDS, FUNDS),
-          new IncentiveCall.Fund(FUNDS));
+          new IncentiveCall.Approve(IncentiveContract.REWARDS, REWARD_FUNDS),
+          new IncentiveCall.Fund(REWARD_FUNDS));
       for (int i = 0; i < incentives.stakingPrivateKeys().size(); i++) {
         try (EvmConnection staker = connect(file, incentives.stakingPrivateKeys().get(i))) {
           enroll(

@@ -57,16 +57,16 @@ public final class NetworkChanges {
   }
 
   /**
-   * Adds an operator whose servers run {@code program}. {@code known} locates the reference's
-   * programs.
+   * Adds an operator whose servers run {@code program}. {@code referenceServers} locates the
+   * reference's programs.
    */
-  int add(Program program, ReferenceServers known) {
+  int add(Program program, ReferenceServers referenceServers) {
     requireChainOnTime();
     int number = file().operators().size() + 1;
-    DevnetFile.Operator fresh = plan().operator(number);
-    List<ServerName> servers = file().withOperator(number, fresh).namesOf(number);
-    devnet.network().write(known.with(servers, program).checked(file()));
-    registerAndStart(fresh, number);
+    DevnetFile.Operator newOperator = plan().operator(number);
+    List<ServerName> servers = file().withOperator(number, newOperator).namesOf(number);
+    devnet.network().write(referenceServers.with(servers, program).checked(file()));
+    registerAndStart(newOperator, number);
     return number;
   }
 
@@ -89,14 +89,14 @@ public final class NetworkChanges {
     return DevnetPlan.of(devnet.network().directory(), file());
   }
 
-  private void registerAndStart(DevnetFile.Operator fresh, int number) {
-    DevnetFile file = devnet.network().update(old -> old.withOperator(number, fresh));
+  private void registerAndStart(DevnetFile.Operator newOperator, int number) {
+    DevnetFile file = devnet.network().update(old -> old.withOperator(number, newOperator));
     if (ChainKind.of(file) == ChainKind.ANVIL) {
-      Anvil.fund(file.chain().port(), List.of(OperatorId.parse(fresh.id())));
+      Anvil.fund(file.chain().port(), List.of(OperatorId.parse(newOperator.id())));
     }
     // Register first: nodes that are not listed are refused, and would never become ready.
     try (ClusterContract contract = contract()) {
-      contract.submit(new ContractCall.AddNodeOperator(DevnetGenesis.entry(file, fresh)));
+      contract.submit(new ContractCall.AddNodeOperator(DevnetGenesis.entry(file, newOperator)));
     }
     output.printText("starting the servers of operator " + number);
     devnet.start(file().namesOf(number));
@@ -111,11 +111,11 @@ public final class NetworkChanges {
    * #replace replaced} leave in the same migration.
    */
   void join(int number) {
-    List<String> gone = departedMembers();
-    List<String> words = new ArrayList<>(List.of("--add", operator(number).id()));
-    gone.forEach(id -> words.addAll(List.of("--remove", id)));
-    migrate(words);
-    gone.forEach(id -> wcn("admin", "operator", "remove", "--id", id));
+    List<String> departed = departedMembers();
+    List<String> arguments = new ArrayList<>(List.of("--add", operator(number).id()));
+    departed.forEach(id -> arguments.addAll(List.of("--remove", id)));
+    migrate(arguments);
+    departed.forEach(id -> runWcn("admin", "operator", "remove", "--id", id));
   }
 
   /** Lets the others take over an operator's data; its nodes go on serving clients. */
@@ -141,14 +141,15 @@ public final class NetworkChanges {
     } catch (IOException e) {
       throw new CommandException("cannot delete the data of " + number + "/db: " + e, e);
     }
-    DevnetFile.Operator fresh = plan().operator(number);
-    registerAndStart(fresh.named(fresh.name() + "-" + fresh.id().substring(2, 6)), number);
+    DevnetFile.Operator newOperator = plan().operator(number);
+    registerAndStart(
+        newOperator.named(newOperator.name() + "-" + newOperator.id().substring(2, 6)), number);
     join(number);
   }
 
   /** Returns the members whose servers are not part of this devnet any more. */
   private List<String> departedMembers() {
-    Set<OperatorId> here =
+    Set<OperatorId> currentOperators =
         file().operators().stream()
             .map(operator -> OperatorId.parse(operator.id()))
             .collect(Collectors.toSet());
@@ -157,7 +158,7 @@ public final class NetworkChanges {
       return view.operatorSlots().stream()
           .flatMap(Optional::stream)
           .map(OperatorEntry::id)
-          .filter(id -> !here.contains(id))
+          .filter(id -> !currentOperators.contains(id))
           .map(OperatorId::toString)
           .toList();
     }
@@ -165,9 +166,9 @@ public final class NetworkChanges {
 
   private void migrate(List<String> change) {
     requireChainOnTime();
-    List<String> words = new ArrayList<>(List.of("admin", "migration", "start", "--wait"));
-    words.addAll(change);
-    wcn(words.toArray(String[]::new));
+    List<String> arguments = new ArrayList<>(List.of("admin", "migration", "start", "--wait"));
+    arguments.addAll(change);
+    runWcn(arguments.toArray(String[]::new));
   }
 
   /**
@@ -177,16 +178,16 @@ public final class NetworkChanges {
   void roll() {
     for (int number = 1; number <= file().operators().size(); number++) {
       OperatorId id = OperatorId.parse(operator(number).id());
-      String own = String.valueOf(number);
+      String operatorArgument = String.valueOf(number);
       // After an interrupted roll, the operator still holds the permit.
       if (!maintenanceHolder().equals(Optional.of(id))) {
-        wcn("operator", "maintenance", "start", "--as", own);
+        runWcn("operator", "maintenance", "start", "--as", operatorArgument);
       }
       for (ServerName name : file().namesOf(number)) {
         output.printText("restarting " + name);
         devnet.restart(name);
       }
-      wcn("operator", "maintenance", "finish", "--as", own);
+      runWcn("operator", "maintenance", "finish", "--as", operatorArgument);
     }
     for (ServerName name : file().sharedServerNames()) {
       output.printText("restarting " + name);
@@ -201,9 +202,9 @@ public final class NetworkChanges {
   }
 
   /** Prints and runs a {@code wcn} command on this network. */
-  private void wcn(String... words) {
-    output.printText("$ ./wcn " + String.join(" ", words));
-    List<String> all = new ArrayList<>(Arrays.asList(words));
+  private void runWcn(String... arguments) {
+    output.printText("$ ./wcn " + String.join(" ", arguments));
+    List<String> all = new ArrayList<>(Arrays.asList(arguments));
     all.addAll(List.of("--yes", "--config", devnet.network().file().toString()));
     CommandLine outer = output.command().commandLine();
     PrintWriter err = outer.getErr();
@@ -214,7 +215,7 @@ public final class NetworkChanges {
             .execute(all.toArray(String[]::new));
     if (status != ExitStatus.DONE) {
       throw new CommandException(
-          "this failed, so nothing more was done: ./wcn " + String.join(" ", words));
+          "this failed, so nothing more was done: ./wcn " + String.join(" ", arguments));
     }
   }
 }

@@ -90,7 +90,7 @@ final class ReadinessProbe {
   /**
    * Waits until servers that were started are ready, for as long as any of them makes progress.
    *
-   * @param progress told every 15 s which servers are not ready yet
+   * @param progress receives the servers that are not ready yet, every 15 s
    * @throws CommandException with the end of a server's log, if it exits or all are stuck
    */
   void await(List<ServerName> names, Supplier<Set<ServerName>> running, Consumer<String> progress) {

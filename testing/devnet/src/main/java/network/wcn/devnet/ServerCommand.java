@@ -21,7 +21,7 @@ final class ServerCommand {
    * Batch scheduling saves context switches, because a server does not preempt another for every
    * packet.
    */
-  private static final List<String> PREFIX = List.of("setsid", "chrt", "--batch", "0");
+  private static final List<String> COMMAND_PREFIX = List.of("setsid", "chrt", "--batch", "0");
 
   /** By default the reference drops a peer after 200 or 500 ms: too soon on one shared machine. */
   private static final String REFERENCE_IDLE_TIMEOUT_MILLIS = "5000";
@@ -62,19 +62,19 @@ final class ServerCommand {
 
   /** Returns the command line of one of the reference's programs. */
   static List<String> command(Path executable) {
-    return Stream.concat(PREFIX.stream(), Stream.of(executable.toString())).toList();
+    return Stream.concat(COMMAND_PREFIX.stream(), Stream.of(executable.toString())).toList();
   }
 
   List<String> command(ServerName name) {
-    List<String> command = new ArrayList<>(PREFIX);
+    List<String> command = new ArrayList<>(COMMAND_PREFIX);
     command.add(ProjectDirectory.java());
     command.add(marker(directory) + name);
     command.addAll(
         switch (name.role()) {
-          case CHAIN -> flags(CHAIN_HEAP_MIB, memory.directMiB());
-          case VOTER, WAN -> flags(INFRASTRUCTURE_MIB, INFRASTRUCTURE_MIB);
+          case CHAIN -> jvmFlags(CHAIN_HEAP_MIB, memory.directMiB());
+          case VOTER, WAN -> jvmFlags(INFRASTRUCTURE_MIB, INFRASTRUCTURE_MIB);
           case DATABASE, NODE, ORACLE, RELAY, GATEWAY ->
-              flags(memory.heapMiB(), memory.directMiB());
+              jvmFlags(memory.heapMiB(), memory.directMiB());
         });
     command.addAll(classArchive(name));
     Optional.ofNullable(System.getenv("JAVA_OPTS"))
@@ -96,9 +96,9 @@ final class ServerCommand {
   }
 
   /**
-   * Returns the flags for a CDS archive, which makes starts faster. {@code ./wcn} makes it at each
-   * build. If that archive cannot be used, as in an IDE, the first server of each kind writes its
-   * own archive when it exits.
+   * Returns the flags for a class-data sharing (CDS) archive, which makes starts faster. {@code
+   * ./wcn} makes it at each build. If that archive cannot be used, as in an IDE, the first server
+   * of each kind writes its own archive when it exits.
    */
   private List<String> classArchive(ServerName name) {
     if (classes.archive().isPresent()) {
@@ -113,18 +113,20 @@ final class ServerCommand {
     List<String> flags = new ArrayList<>();
     flags.add("-XX:SharedArchiveFile=" + ProjectDirectory.buildDirectory().resolve(kind + ".jsa"));
     flags.addAll(List.of("-Xshare:auto", "-Xlog:disable"));
-    if (name.operator() <= 1
-        && name.index() <= 1
-        && !name.isOracle()
-        && name.role() != ServerName.Role.RELAY
-        && !name.equals(ServerName.GATEWAY)
-        && !name.equals(ServerName.WAN)) {
+    boolean writesArchive =
+        name.operator() <= 1
+            && name.index() <= 1
+            && !name.isOracle()
+            && name.role() != ServerName.Role.RELAY
+            && !name.equals(ServerName.GATEWAY)
+            && !name.equals(ServerName.WAN);
+    if (writesArchive) {
       flags.add("-XX:+AutoCreateSharedArchive");
     }
     return flags;
   }
 
-  private List<String> flags(int heapMib, long directMib) {
+  private List<String> jvmFlags(int heapMib, long directMib) {
     if (PACKAGED_JVM.equals(System.getProperty(JVM_PROPERTY, System.getenv("WCN_JVM")))) {
       return List.of(
           "@" + ProjectDirectory.serverOptions(),

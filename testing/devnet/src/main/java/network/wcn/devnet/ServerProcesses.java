@@ -116,8 +116,8 @@ final class ServerProcesses {
   }
 
   /**
-   * Returns the processes of this network that run. Each has a {@link PidFile}; those that an
-   * earlier build has started are known by their command lines only.
+   * Returns this network's running processes. They are found by their {@link PidFile}, or by the
+   * marker on their command line.
    */
   Map<ServerName, ProcessHandle> running() {
     Pattern marker =
@@ -139,7 +139,7 @@ final class ServerProcesses {
   void kill(List<ServerName> names) {
     List<ProcessHandle> processes = processesOf(names);
     processes.forEach(ServerProcesses::killTree);
-    await(processes, Duration.ofSeconds(10));
+    awaitExit(processes, Duration.ofSeconds(10));
   }
 
   private List<ProcessHandle> processesOf(List<ServerName> names) {
@@ -152,7 +152,7 @@ final class ServerProcesses {
    * were killed.
    */
   int stop(List<ServerName> names, Duration timeout) {
-    return end(processesOf(names), timeout);
+    return terminate(processesOf(names), timeout);
   }
 
   /**
@@ -180,7 +180,7 @@ final class ServerProcesses {
 
   /** Ends the servers that were set aside, as {@link #stop} does. */
   int stopSetAside(Duration timeout) {
-    return end(
+    return terminate(
         network.read().names().stream()
             .flatMap(name -> oldPidFile(name).process().stream())
             .toList(),
@@ -191,12 +191,12 @@ final class ServerProcesses {
     return new PidFile(network.directory().resolve(name.toString()).resolve("old-server.pid"));
   }
 
-  private static int end(List<ProcessHandle> processes, Duration timeout) {
+  private static int terminate(List<ProcessHandle> processes, Duration timeout) {
     processes.forEach(ProcessHandle::destroy);
-    await(processes, timeout);
+    awaitExit(processes, timeout);
     List<ProcessHandle> stillAlive = processes.stream().filter(ProcessHandle::isAlive).toList();
     stillAlive.forEach(ServerProcesses::killTree);
-    await(stillAlive, Duration.ofSeconds(10));
+    awaitExit(stillAlive, Duration.ofSeconds(10));
     return stillAlive.size();
   }
 
@@ -207,7 +207,7 @@ final class ServerProcesses {
     children.forEach(ProcessHandle::destroyForcibly);
   }
 
-  private static void await(List<ProcessHandle> processes, Duration timeout) {
+  private static void awaitExit(List<ProcessHandle> processes, Duration timeout) {
     long deadline = System.nanoTime() + timeout.toNanos();
     for (ProcessHandle process : processes) {
       try {

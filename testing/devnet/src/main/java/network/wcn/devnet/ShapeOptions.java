@@ -10,7 +10,8 @@ import network.wcn.app.base.command.Output;
 import picocli.CommandLine.Option;
 
 /**
- * The options of {@code wcn devnet} that fix the shape of a new network, and cannot change later.
+ * The options of {@code wcn devnet} that set the topology of a new network, which cannot change
+ * later.
  */
 final class ShapeOptions {
   private static final int DEFAULT_OPERATORS = 5;
@@ -18,6 +19,9 @@ final class ShapeOptions {
   private static final int DEFAULT_BASE_PORT = 31_000;
   private static final int MAX_OPERATORS = 64;
   private static final int MAX_NODES = 16;
+  private static final int MIN_OPERATORS = 5;
+  private static final int MIN_NODES = 2;
+  private static final int FIRST_UNPRIVILEGED_PORT = 1_024;
 
   @Option(
       names = "--operators",
@@ -80,8 +84,8 @@ final class ShapeOptions {
   DevnetPlan plan(Path directory, Optional<Integer> memoryMib, Output output) {
     int operatorCount = operators.orElse(DEFAULT_OPERATORS);
     int nodeCount = nodesPerOperator.orElse(DEFAULT_NODES);
-    output.requireRange("--operators", operatorCount, DEFAULT_OPERATORS, MAX_OPERATORS);
-    output.requireRange("--nodes-per-operator", nodeCount, DEFAULT_NODES, MAX_NODES);
+    output.requireRange("--operators", operatorCount, MIN_OPERATORS, MAX_OPERATORS);
+    output.requireRange("--nodes-per-operator", nodeCount, MIN_NODES, MAX_NODES);
     DevnetPlan plan =
         new DevnetPlan(
             directory,
@@ -91,7 +95,8 @@ final class ShapeOptions {
             memoryMib.orElse(MemoryPlan.DEFAULT_SERVER_MIB * operatorCount * (nodeCount + 1)),
             voterCount(output),
             regions(output));
-    output.requireRange("--base-port", plan.basePort(), 1_024, plan.maxBasePort());
+    output.requireRange(
+        "--base-port", plan.basePort(), FIRST_UNPRIVILEGED_PORT, plan.maxBasePort());
     return plan;
   }
 
@@ -115,42 +120,44 @@ final class ShapeOptions {
   }
 
   private List<Region> regions(Output output) {
-    List<Region> named = output.checked(() -> regions.stream().map(Region::parse).toList());
-    if (Set.copyOf(named).size() < named.size()) {
+    List<Region> parsed = output.checked(() -> regions.stream().map(Region::parse).toList());
+    if (Set.copyOf(parsed).size() < parsed.size()) {
       throw output.wrongUsage("--regions names a region twice: " + String.join(",", regions));
     }
-    return named;
+    return parsed;
   }
 
-  /** Refuses options that contradict the network in {@code where}. */
-  void requireSame(DevnetFile file, DevnetCommand.DirectoryOption where) {
-    requireSame("--chain", chain(where), ChainKind.of(file), where);
-    requireSame("--operators", operators, file.operators().size(), where);
+  /** Refuses options that contradict the network in {@code directoryOption}. */
+  void requireSame(DevnetFile file, DevnetCommand.DirectoryOption directoryOption) {
+    requireSame("--chain", chain(directoryOption), ChainKind.of(file), directoryOption);
+    requireSame("--operators", operators, file.operators().size(), directoryOption);
     requireSame(
         "--nodes-per-operator",
         nodesPerOperator,
         file.operators().getFirst().nodes().size(),
-        where);
-    requireSame("--base-port", basePort, file.chain().port(), where);
+        directoryOption);
+    requireSame("--base-port", basePort, file.chain().port(), directoryOption);
     requireSame(
         "--replicas",
         replicas.map(String::valueOf),
         Objects.toString(file.replicas(), "none"),
-        where);
-    requireSame("--voters", voters, file.chain().voters().size(), where);
+        directoryOption);
+    requireSame("--voters", voters, file.chain().voters().size(), directoryOption);
     requireSame(
         "--regions",
-        Optional.of(regions(where)).filter(named -> !named.isEmpty()).map(ShapeOptions::text),
+        Optional.of(regions(directoryOption))
+            .filter(parsed -> !parsed.isEmpty())
+            .map(ShapeOptions::text),
         text(file.regions()),
-        where);
+        directoryOption);
   }
 
   private static <T> void requireSame(
-      String option, Optional<T> given, T actual, DevnetCommand.DirectoryOption where) {
+      String option, Optional<T> given, T actual, DevnetCommand.DirectoryOption directoryOption) {
     if (given.isPresent() && !given.get().equals(actual)) {
-      throw where.wrongUsage(
+      throw directoryOption.wrongUsage(
           "the network in %s was made with %s %s; for %s use another --dir"
-              .formatted(where.directory(), option, actual, given.get()));
+              .formatted(directoryOption.directory(), option, actual, given.get()));
     }
   }
 

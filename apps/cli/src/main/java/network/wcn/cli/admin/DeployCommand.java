@@ -122,7 +122,7 @@ final class DeployCommand implements Runnable {
     }
     JsonObject preview =
         preview(chain, initialSettings, members, cost).putAll(preview(initialLayout));
-    if (contract.previewAndConfirm(preview.toString(), preview, false)) {
+    if (contract.previewAndConfirm(preview.toString(), preview, /* referencePrompts= */ false)) {
       OperatorId address =
           contract.send(chain.account(), () -> chain.deploy(genesis, contract.output()::note));
       contract.output().printText("Deployed!\nSmart-contract address: " + address);
@@ -149,7 +149,8 @@ final class DeployCommand implements Runnable {
             .map(slot ->
                 new Placement.Member(slot, members.get(slot).labels(), Placement.DEFAULT_WEIGHT))
             .toList();
-    return layout.choose(contract, view, new UniformLayout(slots), labelled, false);
+    return layout.choose(
+        contract, view, new UniformLayout(slots), labelled, /* needsPlacement= */ false);
   }
 
   /**
@@ -254,7 +255,8 @@ final class DeployCommand implements Runnable {
             .put("owner", chain.account())
             .put("settings", ContractText.json(settings))
             .put("operators", members.stream().map(ContractText::json).toList());
-    if (chain.chainId() == 0) {
+    boolean isOffChain = chain.chainId() == 0;
+    if (isOffChain) {
       return network;
     }
     return new JsonObject()

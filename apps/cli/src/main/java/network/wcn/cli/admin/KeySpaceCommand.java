@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code wcn admin key-space}. */
+/** {@code wcn admin key-space}: manages the namespaces that are stored in other networks. */
 @Command(name = "key-space", description = KeySpaceRegistration.DESCRIPTION)
 final class KeySpaceCommand extends CommandGroup {
   @Command(

@@ -31,8 +31,12 @@ import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
- * Registers and removes key spaces, for {@code wcn admin} and {@code wcn network}. It runs the
- * steps that {@link KeySpaceRegistry} describes, and can be repeated after an interruption.
+ * Registers and removes key spaces, for {@code wcn admin} and {@code wcn network}. A key space is
+ * another network to which this network, the parent, hands over a namespace.
+ *
+ * <p>Registration stops the namespace's writes in the parent, checks that it is empty, and then
+ * publishes the key space's address in the {@link KeySpaceRegistry}. It can be repeated after an
+ * interruption.
  *
  * @param view reads the parent's current view
  * @param editor stores a change of the parent's registry, and returns once it can be read
@@ -128,7 +132,7 @@ public record KeySpaceRegistration(
     }
   }
 
-  /** Fails if the parent has a record of the namespace, after allowing its writes again. */
+  /** If the namespace has records in the parent, cancels its pending registration and fails. */
   private void requireEmpty(Records records) {
     Namespace namespace = records.async().namespace();
     if (output.during(
@@ -141,8 +145,8 @@ public record KeySpaceRegistration(
   }
 
   /**
-   * Checks that the key space serves the client, with all that clients expect of the parent. A new
-   * grant may take a moment.
+   * Checks that the key space serves the client, supports atomic keys, and allows the parent's
+   * maximum TTL. Retries, because a new grant takes a moment to reach the nodes.
    */
   private static void requireUsable(ClientConfig config, Duration parentMaxTtl) {
     for (int attempt = 1; ; attempt++) {
@@ -177,7 +181,10 @@ public record KeySpaceRegistration(
     CommandShell.pause(wait);
   }
 
-  /** A node with an older view would keep accepting writes that no other client can read. */
+  /**
+   * Waits until the parent's nodes have the current view. A node with an older view would keep
+   * accepting writes that no other client can read.
+   */
   private void awaitNodes(ClusterKey parentKey) {
     ContractView pending = view.get();
     List<NodeEndpoint> nodes = KnownView.nodesOf(pending, parentKey);

@@ -75,14 +75,14 @@ public final class ClientCommand extends CommandGroup {
   }
 
   @Command(name = "get", description = "Prints the value of a single record.")
-  int get(@Mixin ClientOptions client, @Mixin Key at) {
-    return client.run(records -> printRecord(client, records.get(at.key)));
+  int get(@Mixin ClientOptions client, @Mixin Key target) {
+    return client.run(records -> printRecord(client, records.get(target.key)));
   }
 
   @Command(name = "set", description = "Stores a single record.")
   int set(
       @Mixin ClientOptions client,
-      @Mixin Key at,
+      @Mixin Key target,
       @Parameters(
               index = "1",
               paramLabel = "VALUE",
@@ -91,39 +91,39 @@ public final class ClientCommand extends CommandGroup {
           Bytes value,
       @Mixin Lifetime lifetime,
       @Mixin ConditionOptions.ForSet condition) {
-    client.requireRecordSize(at.key, value);
+    client.requireRecordSize(target.key, value);
     return condition.set(
         client,
-        records -> records.at(at.key),
+        records -> records.at(target.key),
         value,
         records -> lifetime.checkedTtl(records, client),
-        records -> records.set(at.key, value, lifetime.checkedTtl(records, client)));
+        records -> records.set(target.key, value, lifetime.checkedTtl(records, client)));
   }
 
   @Command(name = "del", description = "Deletes a single record.")
-  int del(@Mixin ClientOptions client, @Mixin Key at, @Mixin ConditionOptions condition) {
-    return condition.delete(client, records -> records.at(at.key));
+  int del(@Mixin ClientOptions client, @Mixin Key target, @Mixin ConditionOptions condition) {
+    return condition.delete(client, records -> records.at(target.key));
   }
 
   @Command(name = "get-exp", description = "Prints when a single record expires.")
-  int getExp(@Mixin ClientOptions client, @Mixin Key at) {
-    return client.run(records -> printExpiration(client, records.getExp(at.key)));
+  int getExp(@Mixin ClientOptions client, @Mixin Key target) {
+    return client.run(records -> printExpiration(client, records.getExp(target.key)));
   }
 
   @Command(name = "set-exp", description = "Changes when a single record expires.")
-  void setExp(@Mixin ClientOptions client, @Mixin Key at, @Mixin Lifetime lifetime) {
-    client.write(records -> records.setExp(at.key, lifetime.checkedTtl(records, client)));
+  void setExp(@Mixin ClientOptions client, @Mixin Key target, @Mixin Lifetime lifetime) {
+    client.write(records -> records.setExp(target.key, lifetime.checkedTtl(records, client)));
   }
 
   @Command(name = "hget", description = "Prints the value of a field of a map.")
-  int hget(@Mixin ClientOptions client, @Mixin Field at) {
-    return client.run(records -> printRecord(client, records.hget(at.key, at.field)));
+  int hget(@Mixin ClientOptions client, @Mixin Field target) {
+    return client.run(records -> printRecord(client, records.hget(target.key, target.field)));
   }
 
   @Command(name = "hset", description = "Stores a field of a map.")
   int hset(
       @Mixin ClientOptions client,
-      @Mixin Field at,
+      @Mixin Field target,
       @Parameters(
               index = "2",
               paramLabel = "VALUE",
@@ -132,35 +132,37 @@ public final class ClientCommand extends CommandGroup {
           Bytes value,
       @Mixin Lifetime lifetime,
       @Mixin ConditionOptions.ForSet condition) {
-    client.requireRecordSize(at.key, at.field, value);
+    client.requireRecordSize(target.key, target.field, value);
     return condition.set(
         client,
-        records -> records.at(at.key, at.field),
+        records -> records.at(target.key, target.field),
         value,
         records -> lifetime.checkedTtl(records, client),
-        records -> records.hset(at.key, at.field, value, lifetime.checkedTtl(records, client)));
+        records ->
+            records.hset(target.key, target.field, value, lifetime.checkedTtl(records, client)));
   }
 
   @Command(name = "hdel", description = "Deletes a field of a map.")
-  int hdel(@Mixin ClientOptions client, @Mixin Field at, @Mixin ConditionOptions condition) {
-    return condition.delete(client, records -> records.at(at.key, at.field));
+  int hdel(@Mixin ClientOptions client, @Mixin Field target, @Mixin ConditionOptions condition) {
+    return condition.delete(client, records -> records.at(target.key, target.field));
   }
 
   @Command(name = "hget-exp", description = "Prints when a field of a map expires.")
-  int hgetExp(@Mixin ClientOptions client, @Mixin Field at) {
-    return client.run(records -> printExpiration(client, records.hgetExp(at.key, at.field)));
+  int hgetExp(@Mixin ClientOptions client, @Mixin Field target) {
+    return client.run(
+        records -> printExpiration(client, records.hgetExp(target.key, target.field)));
   }
 
   @Command(name = "hset-exp", description = "Changes when a field of a map expires.")
-  void hsetExp(@Mixin ClientOptions client, @Mixin Field at, @Mixin Lifetime lifetime) {
+  void hsetExp(@Mixin ClientOptions client, @Mixin Field target, @Mixin Lifetime lifetime) {
     client.write(
-        records -> records.hsetExp(at.key, at.field, lifetime.checkedTtl(records, client)));
+        records -> records.hsetExp(target.key, target.field, lifetime.checkedTtl(records, client)));
   }
 
   @Command(name = "hcard", description = "Prints how many fields a map has.")
-  int hcard(@Mixin ClientOptions client, @Mixin Key at) {
+  int hcard(@Mixin ClientOptions client, @Mixin Key target) {
     return client.run(records -> {
-      long count = records.hcard(at.key);
+      long count = records.hcard(target.key);
       client.answer(Long.toUnsignedString(count), new JsonObject().put("count", count));
       return ExitStatus.DONE;
     });
@@ -171,7 +173,7 @@ public final class ClientCommand extends CommandGroup {
       description = "Prints a map's fields and values, either all of them or one page.")
   int hscan(
       @Mixin ClientOptions client,
-      @Mixin Key at,
+      @Mixin Key target,
       @Option(
               names = "--count",
               paramLabel = "N",
@@ -201,9 +203,9 @@ public final class ClientCommand extends CommandGroup {
                   e -> skipped.add(ValueText.format(e.field().orElseThrow())))
               : namespace;
       if (count == null) {
-        return printEntries(client, records.scan(at.key), false, skipped);
+        return printEntries(client, records.scan(target.key), /* hasNext= */ false, skipped);
       }
-      MapPage page = records.hscan(at.key, count, Optional.ofNullable(cursor));
+      MapPage page = records.hscan(target.key, count, Optional.ofNullable(cursor));
       return printEntries(client, page.entries(), page.hasNext(), skipped);
     });
   }
@@ -231,12 +233,12 @@ public final class ClientCommand extends CommandGroup {
               paramLabel = "CURSOR",
               defaultValue = "0",
               description = "Continue from the cursor that the previous page printed.")
-          int first) {
+          int startCursor) {
     count.ifPresent(given -> client.requireRange("--count", given, 1, Integer.MAX_VALUE));
-    client.requireRange("--cursor", first, 0, ShardId.COUNT - 1);
+    client.requireRange("--cursor", startCursor, 0, ShardId.COUNT - 1);
     return client.run(records -> {
       List<JsonObject> objects = new ArrayList<>();
-      int cursor = first;
+      int cursor = startCursor;
       do {
         KeyPage page = records.listKeys(prefix, count.orElse(Integer.MAX_VALUE), cursor);
         page.keys().forEach(entry -> printKey(client, entry, objects));

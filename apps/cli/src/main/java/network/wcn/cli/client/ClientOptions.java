@@ -113,8 +113,8 @@ final class ClientOptions extends Output {
   }
 
   /**
-   * A client of a devnet reads the cluster view only if it {@code needsView}, because it starts
-   * faster without.
+   * Connects and runs {@code task}. In a devnet, the cluster view is fetched only if {@code
+   * needsView}, because fetching it slows the start.
    */
   private int run(ToIntFunction<Records> task, boolean needsView) {
     Optional<ClientNode> explicitNode = nodeFromOptions();

@@ -134,9 +134,11 @@ public final class ChangeOptions extends ContractOptions {
     }
     ContractView sessionView = session.view();
     ContractView currentView = session.contract().view();
-    if (currentView.version().compareTo(sessionView.version()) > 0
-        && !(currentView.settings().equals(sessionView.settings())
-            && currentView.keyspaces().equals(sessionView.keyspaces()))) {
+    boolean isNewer = currentView.version().compareTo(sessionView.version()) > 0;
+    boolean isUnchanged =
+        currentView.settings().equals(sessionView.settings())
+            && currentView.keyspaces().equals(sessionView.keyspaces());
+    if (isNewer && !isUnchanged) {
       throw new CommandException(
           "settings or keyspace changed while this command ran, so nothing was sent; review them and try again");
     }
@@ -219,7 +221,8 @@ public final class ChangeOptions extends ContractOptions {
    * Shows a preview, asks for confirmation if needed, and returns whether to send. If the result is
    * false, the command's output has already been printed.
    *
-   * @param referencePrompts whether to ask even in drop-in mode, because the reference does
+   * @param referencePrompts whether the reference's command line asks for confirmation here;
+   *     drop-in mode imitates that command line, and asks only if this is true
    */
   public boolean previewAndConfirm(String text, JsonObject json, boolean referencePrompts) {
     boolean isQuiet = isDropInMode() && !referencePrompts;

@@ -179,7 +179,7 @@ public class ContractOptions {
   }
 
   /**
-   * Returns the chain for the commands of stake and rewards. An operator signs there with its
+   * Returns the chain for the staking and rewards commands. For these, an operator signs with its
    * staking account, and never falls back to the key of its node.
    */
   public final ChainAccess stakingAccess() {

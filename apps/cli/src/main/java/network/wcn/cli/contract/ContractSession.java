@@ -34,7 +34,10 @@ import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
 
-/** Lets a command look up operators and settings in the smart contract, which it reads once. */
+/**
+ * One command's connection to the cluster contract. Reads the view once, looks up operators and
+ * settings in it, and checks the cluster key before it decrypts or encrypts node addresses.
+ */
 public final class ContractSession {
   private static final int MAX_READS_AFTER_CHANGE = 100;
 
@@ -264,7 +267,7 @@ public final class ContractSession {
   }
 
   private boolean isKeyConfirmed() {
-    ClusterKey _ = clusterKey();
+    ClusterKey _ = clusterKey(); // Fails if the key is wrong or disputed.
     return keyVerdict() == Verdict.RIGHT;
   }
 

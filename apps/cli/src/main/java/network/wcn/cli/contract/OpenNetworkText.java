@@ -17,7 +17,8 @@ import network.wcn.domain.incentive.UtcTime;
 /**
  * Formats the open network's section of {@code wcn status}.
  *
- * @param network the member {@code open_network} of a node's page; missing if there is none
+ * @param network the field {@code open_network} of a node's JSON status; a missing JSON node if the
+ *     network is not open
  */
 record OpenNetworkText(JsonNode network) {
   private static final int MAX_ENTRIES = 10;
@@ -61,10 +62,10 @@ record OpenNetworkText(JsonNode network) {
       return List.of(
           (id.isEmpty() ? "This node's operator" : id) + " is neither a member nor a candidate.");
     }
-    int place = network.path("candidates").valueStream().toList().indexOf(candidate) + 1;
+    int position = network.path("candidates").valueStream().toList().indexOf(candidate) + 1;
     String title =
         "%s is candidate %d of %d"
-            .formatted(name(candidate), place, network.path("candidates").size());
+            .formatted(name(candidate), position, network.path("candidates").size());
     return entry(title, "  ", candidate.path("stage").asText());
   }
 
@@ -107,13 +108,14 @@ record OpenNetworkText(JsonNode network) {
                 network.path("members").asInt(),
                 network.path("min_members").asInt(),
                 network.path("age_seconds").asLong() / 60));
-    String lead = network.path("step_is_due").asBoolean() ? "Due next: " : "No step is due: ";
-    lines.addAll(paragraph("  ", lead + network.path("step").asText()));
+    String stepPrefix = network.path("step_is_due").asBoolean() ? "Due next: " : "No step is due: ";
+    lines.addAll(paragraph("  ", stepPrefix + network.path("step").asText()));
     lines.addAll(
-        list("candidates", "Candidates, in order of admission:", each -> operator(each, "stage")));
+        section(
+            "candidates", "Candidates, in order of admission:", each -> operator(each, "stage")));
     lines.addAll(
-        list("leaving", "Members that have to leave:", each -> operator(each, "exit_reason")));
-    lines.addAll(list("proposals", "Open proposals:", OpenNetworkText::proposal));
+        section("leaving", "Members that have to leave:", each -> operator(each, "exit_reason")));
+    lines.addAll(section("proposals", "Open proposals:", OpenNetworkText::proposal));
     if (network.path("candidates").isEmpty()) {
       lines.add("No candidates.");
     }
@@ -123,7 +125,7 @@ record OpenNetworkText(JsonNode network) {
     return lines;
   }
 
-  private List<String> list(String name, String title, Function<JsonNode, List<String>> text) {
+  private List<String> section(String name, String title, Function<JsonNode, List<String>> text) {
     JsonNode entries = network.path(name);
     if (entries.isEmpty()) {
       return List.of();
@@ -140,8 +142,8 @@ record OpenNetworkText(JsonNode network) {
     return operator.path("name").asText("?") + " " + operator.path("id").asText();
   }
 
-  private static List<String> operator(JsonNode operator, String state) {
-    return entry("  " + name(operator), "    ", operator.path(state).asText());
+  private static List<String> operator(JsonNode operator, String stateField) {
+    return entry("  " + name(operator), "    ", operator.path(stateField).asText());
   }
 
   private static List<String> proposal(JsonNode proposal) {

@@ -58,8 +58,8 @@ public final class NetworkFile {
   }
 
   /**
-   * Returns the file that is read if none is named: {@code WCN_CONFIG}, or that of the default
-   * devnet in the project's directory, which the system property {@code wcn.home} names.
+   * Returns the path in {@code WCN_CONFIG}, or else the default devnet's file under the directory
+   * in the system property {@code wcn.home}.
    */
   public static Path defaultPath() {
     return Optional.ofNullable(GivenVariables.lookUp("WCN_CONFIG"))
@@ -73,9 +73,9 @@ public final class NetworkFile {
 
   /** Reads the file, and warns of an address in it that looks mistyped. */
   public static NetworkFile read(Path file, Output output) {
-    NetworkFile read = read(file);
-    read.warning.ifPresent(output::warn);
-    return read;
+    NetworkFile networkFile = read(file);
+    networkFile.warning.ifPresent(output::warn);
+    return networkFile;
   }
 
   public static <T> T read(Path file, JsonFile.Reader<T> reader) {
@@ -142,7 +142,7 @@ public final class NetworkFile {
     if (client.isPresent()) {
       return client.get().nodes();
     }
-    List<ClientNode> nodes = nodes().stream().map(this::clientNode).toList();
+    List<ClientNode> nodes = nodePointers().stream().map(this::clientNode).toList();
     if (nodes.isEmpty()) {
       throw json.refusal("/operators", "has no node");
     }
@@ -160,7 +160,9 @@ public final class NetworkFile {
 
   /** Returns the metrics URLs of all listed nodes, including those that are down. */
   public List<URI> metricsUrls() {
-    return json.has("/operators") ? nodes().stream().map(this::metricsUrl).toList() : List.of();
+    return json.has("/operators")
+        ? nodePointers().stream().map(this::metricsUrl).toList()
+        : List.of();
   }
 
   private URI metricsUrl(String node) {
@@ -169,7 +171,7 @@ public final class NetworkFile {
   }
 
   /** Returns the pointer of each node, for example {@code /operators/0/nodes/1}. */
-  private List<String> nodes() {
+  private List<String> nodePointers() {
     return json.elements("/operators").stream()
         .filter(operator -> json.has(operator + "/nodes"))
         .flatMap(operator -> json.elements(operator + "/nodes").stream())

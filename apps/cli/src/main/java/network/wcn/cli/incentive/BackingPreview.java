@@ -19,8 +19,8 @@ import network.wcn.domain.open.Standing;
 import network.wcn.port.incentive.OpenNetworkReader;
 
 /**
- * Describes the effect of a holder backing an owner, or ending its backing, from the next epoch on.
- * The constructor reads all data from the chain.
+ * Previews what changes in the next epoch if a token holder starts or stops backing (delegating its
+ * stake weight to) an operator's owner. The constructor reads all data from the chain.
  */
 final class BackingPreview {
   private final OpenNetworkReader network;

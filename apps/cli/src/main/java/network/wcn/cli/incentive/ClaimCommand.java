@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code wcn operator claim}: collects the rewards of performance and of staking. */
+/** {@code wcn operator claim}: collects performance rewards and staking rewards. */
 @Command(
     name = "claim",
     description =
@@ -72,7 +72,8 @@ public final class ClaimCommand implements Runnable {
             .filter(each -> each.isDue(now))
             .toList();
     // If neither is due, try the likelier claim, so that the contract's refusal explains why.
-    Payout likelier = backerPayout.filter(_ -> ownPayout.claim().id() == 0).orElse(ownPayout);
+    boolean ownsNoOperator = ownPayout.claim().id() == 0;
+    Payout likelier = backerPayout.filter(_ -> ownsNoOperator).orElse(ownPayout);
     var claims = new PerformanceClaims(account, due.isEmpty() ? List.of(likelier) : due);
     Transactions transactions = new Transactions(session, change);
     claims.calls().forEach(transactions::add);

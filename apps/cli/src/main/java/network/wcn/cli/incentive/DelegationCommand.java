@@ -25,7 +25,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code wcn operator delegation}: puts stake weight behind an operator of an open network. */
+/**
+ * {@code wcn operator delegation}: delegates stake weight to an operator of an open network. The
+ * delegating account is called a backer, and shares the operator's rewards less a commission.
+ */
 @Command(
     name = "delegation",
     description =
@@ -182,7 +185,10 @@ public final class DelegationCommand extends CommandGroup {
     return DelegationSummary.read(network, account, session.contracts().now());
   }
 
-  /** Returns the owner of the operator with this address in the cluster, or else the address. */
+  /**
+   * Resolves an operator's cluster address to its staking account. Any other address is returned
+   * unchanged.
+   */
   private static OperatorId stakingAccount(IncentiveSession session, OperatorId address) {
     OperatorRegistry registry = session.performance().registry();
     return registry

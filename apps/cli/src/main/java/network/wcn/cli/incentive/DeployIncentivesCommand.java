@@ -34,7 +34,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code wcn admin incentives deploy}. */
+/**
+ * {@code wcn admin incentives deploy}: previews the cost, deploys the rewards contracts, and grants
+ * their roles.
+ */
 @Command(
     name = "deploy",
     description = "Deploys the registry, the performance manager and the rewards.")
@@ -227,8 +230,8 @@ final class DeployIncentivesCommand implements Runnable {
       roleHolders()
           .forEach((role, accounts) -> {
             if (role.existsIn(contract)) {
-              accounts.forEach(
-                  id -> calls.add(new IncentiveCall.SetRole(contract, role, id, true)));
+              accounts.forEach(id ->
+                  calls.add(new IncentiveCall.SetRole(contract, role, id, /* isGranted= */ true)));
             }
           });
       if (admin != null && !admin.equals(sender) && Role.ADMIN.existsIn(contract)) {

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 
 /** The admin's commands for paying rewards manually and for withdrawing funds. */
 final class FundsCommands {
-  private static final String FINAL_EPOCH = "An epoch whose rewards are claimable.";
+  private static final String EPOCH_HELP = "An epoch whose rewards are claimable.";
 
   private FundsCommands() {}
 
@@ -37,7 +37,7 @@ final class FundsCommands {
     @Mixin private ContractOptions options = new ContractOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Option(names = "--epoch", required = true, description = FINAL_EPOCH)
+    @Option(names = "--epoch", required = true, description = EPOCH_HELP)
     private int number;
 
     @Override
@@ -74,7 +74,7 @@ final class FundsCommands {
     @Mixin private ChangeOptions change = new ChangeOptions();
     @Mixin private IncentiveOptions incentives = new IncentiveOptions();
 
-    @Option(names = "--epoch", required = true, description = FINAL_EPOCH)
+    @Option(names = "--epoch", required = true, description = EPOCH_HELP)
     private int number;
 
     @Option(
@@ -89,7 +89,8 @@ final class FundsCommands {
 
     @Override
     public void run() {
-      if (isForAll != operators.isEmpty()) {
+      boolean namesOperators = !operators.isEmpty();
+      if (isForAll == namesOperators) {
         throw change.output().wrongUsage("pass either --operator or --all");
       }
       Epoch epoch = change.output().checked(() -> new Epoch(number));
@@ -174,7 +175,7 @@ final class FundsCommands {
     private void withdraw(IncentiveSession session) {
       session.requireRecipient(recipient);
       RewardDebts debts = RewardDebts.read(session.performance(), session.contracts().now());
-      BigInteger left =
+      BigInteger remainingBalance =
           session.staking().balance(session.address(IncentiveContract.REWARDS)).subtract(amount);
       new Transactions(session, change)
           .add(new IncentiveCall.EmergencyWithdraw(recipient, amount))
@@ -183,15 +184,15 @@ final class FundsCommands {
                   .formatted(
                       RewardText.tokens(amount),
                       recipient,
-                      RewardText.tokens(left),
+                      RewardText.tokens(remainingBalance),
                       RewardText.tokens(debts.total()),
-                      debts.shortfall(left).signum() > 0
+                      debts.shortfall(remainingBalance).signum() > 0
                           ? " Some claims will fail until it is funded again."
                           : ""),
               new JsonObject()
                   .put("amount_wei", amount.toString())
                   .put("recipient", recipient)
-                  .put("shortfall_wei", debts.shortfall(left).toString()));
+                  .put("shortfall_wei", debts.shortfall(remainingBalance).toString()));
     }
   }
 }

@@ -16,9 +16,7 @@ import network.wcn.port.incentive.IncentiveRefusedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/**
- * Options that name the contracts of stake and rewards, and the account that a command is about.
- */
+/** Options that name the staking and rewards contracts, and the account that a command is about. */
 public final class IncentiveOptions {
   private static final String REWARDS_VARIABLE = "REWARDS_CONTRACT_ADDRESS";
   private static final String DISTRIBUTOR_VARIABLE = "STAKING_DISTRIBUTOR_ADDRESS";

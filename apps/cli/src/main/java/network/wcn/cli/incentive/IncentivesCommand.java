@@ -149,7 +149,7 @@ public final class IncentivesCommand extends CommandGroup {
         session -> {
           Epoch currentEpoch = Epoch.at(session.contracts().now());
           if (!isForStakers) {
-            PerformanceReader _ = session.performance();
+            PerformanceReader _ = session.performance(); // Fails if rewards are not deployed.
           }
           IncentiveContract contract =
               isForStakers ? IncentiveContract.DISTRIBUTOR : IncentiveContract.REWARDS;
@@ -317,7 +317,7 @@ public final class IncentivesCommand extends CommandGroup {
     incentives.run(
         change,
         session -> {
-          PerformanceReader _ = session.performance();
+          PerformanceReader _ = session.performance(); // Fails if rewards are not deployed.
           if (call instanceof IncentiveCall.SetPaused(var contract, _)
               && !session.contracts().addresses().containsKey(contract)) {
             throw new CommandException("only an open network has the contract " + contract.label());

@@ -84,6 +84,7 @@ final class RoleCommands {
       if (role == Role.GUARDIAN) {
         contracts.forEach(session::requireUpToDate);
       }
+      // Skip the contracts in which the role is already as requested.
       Transactions.sendToEach(
           session,
           change,
@@ -184,13 +185,13 @@ final class RoleCommands {
     private void accept(IncentiveSession session) {
       Governance governance = session.governance();
       OperatorId account = session.account();
-      List<IncentiveContract> own = governance.ownContracts();
+      List<IncentiveContract> ownContracts = governance.ownContracts();
       List<IncentiveContract> offered =
-          own.stream()
+          ownContracts.stream()
               .filter(contract -> governance.pendingAdmin(contract).equals(Optional.of(account)))
               .toList();
       if (offered.isEmpty()
-          && own.stream()
+          && ownContracts.stream()
               .noneMatch(contract -> governance.hasRole(contract, Role.ADMIN, account))) {
         throw IncentiveSession.explain(IncentiveError.NOT_PENDING_ADMIN.with(account));
       }

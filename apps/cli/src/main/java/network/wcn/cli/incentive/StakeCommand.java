@@ -120,17 +120,19 @@ public final class StakeCommand extends CommandGroup {
     return now + weeks * Epoch.WEEK_SECONDS;
   }
 
-  /** Makes the call that {@code choice} returns for the account's lock and the chain's time. */
+  /**
+   * Makes the call that {@code callFactory} returns for the account's lock and the chain's time.
+   */
   private static void send(
       ChangeOptions change,
       IncentiveOptions incentives,
-      BiFunction<StakeLock, Long, StakeCall> choice) {
+      BiFunction<StakeLock, Long, StakeCall> callFactory) {
     incentives.run(
         change,
         session -> {
           long now = session.contracts().now();
           StakeLock before = session.staking().lock(session.account());
-          StakeCall call = choice.apply(before, now);
+          StakeCall call = callFactory.apply(before, now);
           StakeRules rules = new StakeRules(before, now, session.staking().maxLockSeconds());
           Transactions.failIfRefused(rules.refusal(call));
           StakeLock after = rules.after(call);

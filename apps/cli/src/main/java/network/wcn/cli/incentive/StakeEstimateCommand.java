@@ -23,8 +23,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code wcn operator stake estimate}. It calculates like the contracts: a lock ends on a Thursday,
- * and its weight first counts on the Thursday after its creation.
+ * {@code wcn operator stake estimate}: estimates for how many epochs a token lock qualifies for
+ * rewards. It follows the contracts' rules: a lock ends on a Thursday, and its weight first counts
+ * on the Thursday after its creation.
  */
 @Command(
     name = "estimate",
@@ -68,7 +69,7 @@ final class StakeEstimateCommand implements Runnable {
       paramLabel = "WEIGHT",
       converter = TokenAmount.class,
       description = "The network's minimum stake weight (default 100000).")
-  private BigInteger minimum = RewardParameters.DEFAULT_MIN_STAKE_WEIGHT;
+  private BigInteger minWeight = RewardParameters.DEFAULT_MIN_STAKE_WEIGHT;
 
   private final List<String> lines = new ArrayList<>();
   private final JsonObject json = new JsonObject();
@@ -88,7 +89,7 @@ final class StakeEstimateCommand implements Runnable {
     }
     Epoch currentEpoch =
         from == null ? Epoch.at(Instant.now().getEpochSecond()) : epoch("--from", from);
-    Epoch first = currentEpoch.plus(1);
+    Epoch firstEpoch = currentEpoch.plus(1);
     BigInteger tokens = Objects.requireNonNullElse(amount, BigInteger.ZERO);
     StakeLock lock =
         isPermanent
@@ -96,13 +97,13 @@ final class StakeEstimateCommand implements Runnable {
             : StakeLock.until(tokens, currentEpoch.plus(weeks).start());
     json.put("weeks", weeks)
         .put("permanent", isPermanent)
-        .put("first_epoch", first.number())
-        .put("min_weight_wei", minimum.toString());
+        .put("first_epoch", firstEpoch.number())
+        .put("min_weight_wei", minWeight.toString());
     if (amount != null) {
-      describeEligibility(lock, first);
+      describeEligibility(lock, firstEpoch);
     }
     if (until != null) {
-      describeRequiredAmounts(lock, first, epoch("--until", until));
+      describeRequiredAmounts(lock, firstEpoch, epoch("--until", until));
     }
     output.answer(String.join("\n", lines), json);
     if (weeks > INITIAL_MAX_WEEKS) {
@@ -118,20 +119,20 @@ final class StakeEstimateCommand implements Runnable {
     }
   }
 
-  private void describeEligibility(StakeLock lock, Epoch first) {
-    BigInteger weight = lock.weightAt(first.start());
-    boolean isEnough = weight.compareTo(minimum) >= 0;
-    Optional<BigInteger> needed = lock.amountToKeep(minimum, first);
-    Optional<Epoch> firstIneligible = lock.firstEpochBelow(minimum, first);
-    Optional<Long> epochs = firstIneligible.map(epoch -> epoch.number() - first.number());
+  private void describeEligibility(StakeLock lock, Epoch firstEpoch) {
+    BigInteger weight = lock.weightAt(firstEpoch.start());
+    boolean isEnough = weight.compareTo(minWeight) >= 0;
+    Optional<BigInteger> needed = lock.amountToKeep(minWeight, firstEpoch);
+    Optional<Epoch> firstIneligible = lock.firstEpochBelow(minWeight, firstEpoch);
+    Optional<Long> epochs = firstIneligible.map(epoch -> epoch.number() - firstEpoch.number());
     lines.add(
         "%s for %s weigh %s when the next epoch begins (%s). Performance rewards need %s."
             .formatted(
                 RewardText.tokens(lock.amount()),
                 RewardText.count(weeks, "week"),
                 Tokens.rounded(weight),
-                UtcTime.text(first.start()),
-                Tokens.exact(minimum)));
+                UtcTime.text(firstEpoch.start()),
+                Tokens.exact(minWeight)));
     if (!isEnough) {
       lines.add(
           needed
@@ -154,15 +155,15 @@ final class StakeEstimateCommand implements Runnable {
         .put("min_amount_wei", needed.map(BigInteger::toString));
   }
 
-  private void describeRequiredAmounts(StakeLock lock, Epoch first, Epoch last) {
-    if (last.number() < first.number()) {
+  private void describeRequiredAmounts(StakeLock lock, Epoch firstEpoch, Epoch lastEpoch) {
+    if (lastEpoch.number() < firstEpoch.number()) {
       throw output.wrongUsage(
-          "--until is before the next epoch, which begins on " + UtcTime.text(first.start()));
+          "--until is before the next epoch, which begins on " + UtcTime.text(firstEpoch.start()));
     }
-    Optional<BigInteger> needed = lock.amountToKeep(minimum, last);
+    Optional<BigInteger> needed = lock.amountToKeep(minWeight, lastEpoch);
     int permanentWeeks = isPermanent ? weeks : StakeLock.PERMANENT_WEEKS.getLast();
-    BigInteger permanent = StakeLock.amountFor(minimum, permanentWeeks);
-    lines.add("To be eligible in every epoch until " + UtcTime.text(last.end()) + ":");
+    BigInteger permanent = StakeLock.amountFor(minWeight, permanentWeeks);
+    lines.add("To be eligible in every epoch until " + UtcTime.text(lastEpoch.end()) + ":");
     if (!isPermanent) {
       lines.add(
           needed
@@ -173,7 +174,7 @@ final class StakeEstimateCommand implements Runnable {
     lines.add(
         "  A permanent lock of %s weeks needs %s, and is enough until you unlock."
             .formatted(permanentWeeks, atLeast(permanent)));
-    json.put("until_epoch", last.number())
+    json.put("until_epoch", lastEpoch.number())
         .put("until_amount_wei", needed.map(BigInteger::toString))
         .put("permanent_amount_wei", permanent.toString());
   }

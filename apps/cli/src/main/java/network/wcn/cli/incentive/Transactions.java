@@ -224,6 +224,6 @@ public final class Transactions {
     if (options.output().isJson()) {
       options.output().note(text);
     }
-    return options.previewAndConfirm(text, json, true);
+    return options.previewAndConfirm(text, json, /* referencePrompts= */ true);
   }
 }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code wcn admin incentives upgrade}. If repeated after a failure, it upgrades the remaining
- * contracts.
+ * {@code wcn admin incentives upgrade}: upgrades the contracts to this release's code. If repeated
+ * after a failure, it upgrades the remaining contracts.
  */
 @Command(
     name = "upgrade",

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code wcn key} and {@code wcn operator key}: makes, checks and encrypts the Ed25519 keys of
+ * {@code wcn key} and {@code wcn operator key}: generates, checks and encrypts the Ed25519 keys of
  * nodes, databases and clients.
  */
 @Command(
@@ -86,10 +86,14 @@ public final class KeyCommand extends CommandGroup {
     if ((isPublic && source.isGiven()) || (publicKey != null && peerId != null)) {
       throw wrongUsage("pass only one of a secret key, --public-key or --peer-id");
     }
-    PeerId subject =
-        publicKey != null
-            ? parsePublicKey(publicKey)
-            : peerId != null ? peerId : source.read(output).peerId();
+    PeerId subject;
+    if (publicKey != null) {
+      subject = parsePublicKey(publicKey);
+    } else if (peerId != null) {
+      subject = peerId;
+    } else {
+      subject = source.read(output).peerId();
+    }
     output.answer("Public key: " + publicKey(subject) + "\nPeer ID: " + subject, json(subject));
   }
 

@@ -44,7 +44,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 1 failed, refused or not confirmed, 2 usage error."
     })
 public final class GovernanceCommand extends ContractCommandGroup {
-  private static final String WHICH =
+  private static final String PROPOSAL_HELP =
       "The proposal's ID as printed by wcn governance list, or a longer prefix of it.";
   private static final Pattern ID = Pattern.compile("(?:0x)?([0-9a-f]{8,64})");
 
@@ -94,14 +94,14 @@ public final class GovernanceCommand extends ContractCommandGroup {
   void vote(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Parameters(index = "0", paramLabel = "PROPOSAL", description = WHICH) String id,
+      @Parameters(index = "0", paramLabel = "PROPOSAL", description = PROPOSAL_HELP) String id,
       @Parameters(index = "1", paramLabel = "BALLOT", description = "for, against or abstain.")
           OpenCall.Ballot ballot) {
-    String digits = parseIdPrefix(id, change.output());
+    String idPrefix = parseIdPrefix(id, change.output());
     incentives.run(
         change,
         session -> {
-          Proposal proposal = find(session, digits);
+          Proposal proposal = find(session, idPrefix);
           if (proposal.state() != Proposal.State.ACTIVE) {
             throw wrongState("voted on", proposal, session);
           }
@@ -128,12 +128,12 @@ public final class GovernanceCommand extends ContractCommandGroup {
   void execute(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Parameters(paramLabel = "PROPOSAL", description = WHICH) String id) {
-    String digits = parseIdPrefix(id, change.output());
+      @Parameters(paramLabel = "PROPOSAL", description = PROPOSAL_HELP) String id) {
+    String idPrefix = parseIdPrefix(id, change.output());
     incentives.run(
         change,
         session -> {
-          Proposal proposal = find(session, digits);
+          Proposal proposal = find(session, idPrefix);
           OpenCall call =
               proposal
                   .dueCall(session.contracts().now())
@@ -155,12 +155,12 @@ public final class GovernanceCommand extends ContractCommandGroup {
   void cancel(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Parameters(paramLabel = "PROPOSAL", description = WHICH) String id) {
-    String digits = parseIdPrefix(id, change.output());
+      @Parameters(paramLabel = "PROPOSAL", description = PROPOSAL_HELP) String id) {
+    String idPrefix = parseIdPrefix(id, change.output());
     incentives.run(
         change,
         session -> {
-          Proposal proposal = find(session, digits);
+          Proposal proposal = find(session, idPrefix);
           if (!proposal.state().isOpen()) {
             throw wrongState("cancelled", proposal, session);
           }
@@ -189,27 +189,27 @@ public final class GovernanceCommand extends ContractCommandGroup {
   }
 
   /**
-   * Returns the one proposal whose ID starts with {@code digits}, preferring open proposals. Fails
-   * if several match, because a proposer can craft an ID with the same prefix as another.
+   * Returns the one proposal whose ID starts with {@code idPrefix}, preferring open proposals.
+   * Fails if several match, because a proposer can craft an ID with the same prefix as another.
    */
-  private static Proposal find(IncentiveSession session, String digits) {
-    List<Proposal> matches = beginningWith(digits, session.openNetwork().openProposals());
+  private static Proposal find(IncentiveSession session, String idPrefix) {
+    List<Proposal> matches = beginningWith(idPrefix, session.openNetwork().openProposals());
     if (matches.isEmpty()) {
-      matches = beginningWith(digits, session.openNetwork().proposals());
+      matches = beginningWith(idPrefix, session.openNetwork().proposals());
     }
     if (matches.size() != 1) {
       throw new CommandException(
           matches.isEmpty()
-              ? "there is no proposal " + digits + ": see wcn governance list --all"
+              ? "there is no proposal " + idPrefix + ": see wcn governance list --all"
               : "several proposals begin with "
-                  + digits
+                  + idPrefix
                   + ": give all digits, from wcn governance list --json");
     }
     return matches.getFirst();
   }
 
-  private static List<Proposal> beginningWith(String digits, List<Proposal> proposals) {
-    return proposals.stream().filter(each -> each.id().hex().startsWith(digits)).toList();
+  private static List<Proposal> beginningWith(String idPrefix, List<Proposal> proposals) {
+    return proposals.stream().filter(each -> each.id().hex().startsWith(idPrefix)).toList();
   }
 
   private static CommandException wrongState(

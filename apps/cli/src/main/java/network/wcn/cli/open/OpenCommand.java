@@ -41,7 +41,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code wcn admin open}. If repeated after a failure, it makes the remaining calls. */
+/**
+ * {@code wcn admin open}: deploys the contracts of an open network, and hands the owner's powers
+ * over to them. Running the command again after a failure resumes the handover.
+ */
 @Command(
     name = "open",
     description = {
@@ -76,7 +79,7 @@ public final class OpenCommand implements Runnable {
     incentives.run(
         change,
         session -> {
-          PerformanceReader _ = session.performance();
+          PerformanceReader _ = session.performance(); // Fails if rewards are not deployed.
           if (session.contracts().open().isPresent()) {
             resume(session);
           } else {
@@ -123,7 +126,7 @@ public final class OpenCommand implements Runnable {
                 deployment.deployOpen(
                     contracts, change.address(), guardian, admissionRules, votingRules));
     CallReceipt _ = change.send(owner, () -> contracts.submit(new OpenCall.SetAdmission(address)));
-    OpenNetworkReader _ = session.openNetwork();
+    OpenNetworkReader _ = session.openNetwork(); // Discovers the new contracts.
     List<IncentiveCall> calls = remainingCalls(session);
     for (int i = 0; i < calls.size(); i++) {
       IncentiveCall call = calls.get(i);

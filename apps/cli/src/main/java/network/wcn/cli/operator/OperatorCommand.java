@@ -40,9 +40,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * {@code wcn operator}: shows and changes what the smart contract holds about one's own operator.
- */
+/** {@code wcn operator}: shows and changes the user's own operator entry in the smart contract. */
 @Command(
     name = "operator",
     description = "Manages your own operator: its nodes, clients, maintenance, stake and rewards.",
@@ -54,7 +52,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 1 failed, refused or not confirmed, 2 usage error."
     })
 public final class OperatorCommand extends ContractCommandGroup {
-  private static final String NAME = "The operator's name, at most 32 bytes of UTF-8.";
+  private static final String NAME_HELP = "The operator's name, at most 32 bytes of UTF-8.";
 
   /**
    * Returns the group with only {@code subcommand}, or with all subcommands if none has that name.
@@ -110,7 +108,7 @@ public final class OperatorCommand extends ContractCommandGroup {
               names = {"-n", "--name"},
               paramLabel = "NAME",
               required = true,
-              description = NAME)
+              description = NAME_HELP)
           String name) {
     renameTo(name, contract);
   }
@@ -132,14 +130,14 @@ public final class OperatorCommand extends ContractCommandGroup {
         "Without options, it uses the REGION and ORGANIZATION variables. No shard moves"
             + " until the owner starts a migration with the new labels."
       })
-  void label(@Mixin ChangeOptions contract, @Mixin LabelOptions given) {
+  void label(@Mixin ChangeOptions contract, @Mixin LabelOptions labelOptions) {
     contract.change(session -> {
       NodeOperator old = session.readableSelf();
       Labels labels =
-          given.isGiven()
-              ? given.applyTo(old.labels(), contract)
+          labelOptions.isGiven()
+              ? labelOptions.applyTo(old.labels(), contract)
               : LabelOptions.ofNode(contract, old.labels());
-      if (!given.isGiven() && labels.equals(Labels.NONE)) {
+      if (!labelOptions.isGiven() && labels.equals(Labels.NONE)) {
         throw wrongUsage("nothing to change: pass --region, --organization or both");
       }
       return Change.of(
@@ -163,7 +161,7 @@ public final class OperatorCommand extends ContractCommandGroup {
       @Option(
               names = {"-n", "--name"},
               paramLabel = "NAME",
-              description = NAME)
+              description = NAME_HELP)
           @Nullable String name,
       @Option(
               names = "--node",
@@ -207,7 +205,7 @@ public final class OperatorCommand extends ContractCommandGroup {
     @Command(name = "set", description = "Changes the operator's name.")
     void set(
         @Mixin ChangeOptions contract,
-        @Parameters(paramLabel = "NAME", description = NAME) String name) {
+        @Parameters(paramLabel = "NAME", description = NAME_HELP) String name) {
       renameTo(name, contract);
     }
   }
@@ -230,11 +228,11 @@ public final class OperatorCommand extends ContractCommandGroup {
                     "Keep refreshing until the migration ends. Exits with status 1 if it was aborted.")
             boolean isWatched) {
       contract.run(session -> {
-        MigrationDisplay watch = new MigrationDisplay(contract, session, nodes);
+        MigrationDisplay display = new MigrationDisplay(contract, session, nodes);
         if (isWatched) {
-          watch.follow();
+          display.follow();
         } else {
-          watch.show();
+          display.show();
         }
       });
     }

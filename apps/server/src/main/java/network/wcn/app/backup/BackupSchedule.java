@@ -41,7 +41,10 @@ public final class BackupSchedule {
   private static final Logger log = LoggerFactory.getLogger(BackupSchedule.class);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
-  /** A check that takes this much longer than the interval is reported: its store may hang. */
+  /**
+   * A check that takes this much longer than the interval is reported, because the backup store may
+   * be hanging.
+   */
   private static final Duration GRACE = Duration.ofMinutes(10);
 
   private final ScheduleSettings settings;
@@ -55,7 +58,7 @@ public final class BackupSchedule {
       metrics.counter("wcn_network_backup_deleted_early_total");
   private final WorkProgress progress = new WorkProgress();
 
-  private Optional<SharedDiskStore> folder = Optional.empty();
+  private Optional<SharedDiskStore> localStore = Optional.empty();
   private volatile Optional<Instant> newestBackupTime = Optional.empty();
   private volatile boolean isOnDatabaseDisk;
   private volatile Optional<String> problem = Optional.empty();
@@ -123,7 +126,7 @@ public final class BackupSchedule {
    * server stops meanwhile.
    */
   private boolean awaitNextCheck(Lifecycle lifecycle) {
-    for (long left = randomPause().toSeconds(); left > 0; left--) {
+    for (long secondsLeft = randomPause().toSeconds(); secondsLeft > 0; secondsLeft--) {
       if (lifecycle.awaitClosed(Duration.ofSeconds(1))) {
         return false;
       }
@@ -135,8 +138,8 @@ public final class BackupSchedule {
   /** Deletes older backups if the database needs their space. */
   void freeSpaceForDatabase() {
     try {
-      if (folder.isPresent()) {
-        folder.get().makeRoom(0);
+      if (localStore.isPresent()) {
+        localStore.get().makeRoom(0);
       }
     } catch (IOException | StoreException e) {
       log.atDebug().setCause(e).log("Could not check the disk space");
@@ -183,7 +186,7 @@ public final class BackupSchedule {
     checkingSince = Optional.of(clock.instant().truncatedTo(ChronoUnit.SECONDS));
     try (BackupStore store = settings.store().get()) {
       if (store instanceof FolderStore local) {
-        folder =
+        localStore =
             Optional.of(
                 new SharedDiskStore(
                     local,
@@ -193,7 +196,7 @@ public final class BackupSchedule {
       }
       newestBackupTime = verifiedBackupTimes(store.names()).stream().findFirst();
       if (policy.isDue(newestBackupTime, clock.instant())) {
-        make(store);
+        makeBackup(store);
         prune(store);
       }
       // Checked last, because the first backup may create the folder.
@@ -212,10 +215,10 @@ public final class BackupSchedule {
     }
   }
 
-  private void make(BackupStore store) throws IOException {
+  private void makeBackup(BackupStore store) throws IOException {
     BackupName name = new BackupName(network, clock.instant());
     try {
-      maker.make(folder.isPresent() ? folder.get() : store, name.file(), progress);
+      maker.make(localStore.isPresent() ? localStore.get() : store, name.file(), progress);
     } catch (UnreadableBackupException e) {
       unverified.ifPresent(earlier -> discard(store, earlier, e));
       unverified = Optional.of(name);

@@ -14,9 +14,9 @@ import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 /**
  * A location in an S3 bucket, and the settings for accessing it.
  *
- * @param prefix empty, or with a slash at its end
+ * @param prefix the prefix of object keys, which is empty or ends with a slash
  * @param credentials if empty, the SDK finds them, for example those of the machine's role
- * @param objectHeaders what a bucket policy may require of every new object
+ * @param objectHeaders headers for every new object, which a bucket policy may require
  */
 public record S3Settings(
     String bucket,

@@ -19,7 +19,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code wcn network quota}. */
+/** {@code wcn network quota}: manages the limits of a private network's clients. */
 @Command(
     name = "quota",
     description = {

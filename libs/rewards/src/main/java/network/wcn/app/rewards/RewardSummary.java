@@ -106,9 +106,9 @@ public record RewardSummary(
     if (performance.filter(reader -> reader.isPaused(IncentiveContract.REWARDS)).isPresent()) {
       problems.add("Performance rewards cannot be claimed: their contract is paused.");
     }
-    Optional<OpenNetworkReader> open = contracts.open();
+    Optional<OpenNetworkReader> openNetwork = contracts.open();
     Optional<DelegationSummary> delegation =
-        open.map(network -> DelegationSummary.read(network, account, now));
+        openNetwork.map(network -> DelegationSummary.read(network, account, now));
     BigInteger weightAtStart =
         delegation
             .map(summary -> summary.atStart().weight())
@@ -131,14 +131,14 @@ public record RewardSummary(
         staking.unpaidWeeks(account),
         stakingRefusal,
         claims,
-        payouts(open, claims),
+        payouts(openNetwork, claims),
         operator.map(ownOperator ->
             currentEpoch(
                 performance.orElseThrow(),
                 ownOperator,
                 epoch,
                 weightAtStart,
-                open.isPresent() && isNewcomer(performance.orElseThrow(), account, epoch),
+                openNetwork.isPresent() && isNewcomer(performance.orElseThrow(), account, epoch),
                 oracle.flatMap(client -> samples(client, epoch, problems)))),
         operator
             .map(ownOperator -> penalties(performance.orElseThrow(), ownOperator.id(), epoch))
@@ -146,10 +146,10 @@ public record RewardSummary(
         problems);
   }
 
-  private static List<Payout> payouts(Optional<OpenNetworkReader> open, List<Claim> claims) {
+  private static List<Payout> payouts(Optional<OpenNetworkReader> openNetwork, List<Claim> claims) {
     return IntStream.range(0, claims.size())
         .filter(i -> !claims.get(i).isPaid() || i >= claims.size() - MAX_PAID_PAYOUTS)
-        .mapToObj(i -> Payout.read(open, claims.get(i)))
+        .mapToObj(i -> Payout.read(openNetwork, claims.get(i)))
         .toList();
   }
 
@@ -191,7 +191,10 @@ public record RewardSummary(
         .toList();
   }
 
-  /** Returns an epoch's minimum, or the whitepaper's on a network without performance rewards. */
+  /**
+   * Returns an epoch's minimum stake weight, or the default on a network without performance
+   * rewards.
+   */
   public static BigInteger minStakeWeight(IncentiveContracts contracts, Epoch epoch) {
     return contracts
         .performance()

@@ -29,12 +29,12 @@ import network.wcn.wire.identity.SecretKey;
  * Writes the folder that {@code wcn server --dir} runs. It holds the secrets of one machine only.
  */
 public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
-  /** Where the package's unit and the image expect the folder. */
+  /** Where the systemd unit and the container image expect the folder. */
   static final String INSTALLED = "/var/lib/wcn-server";
 
-  private static final String DATABASE = "db.env";
-  private static final String NODE = "node.env";
-  private static final String VOTER = "voter.env";
+  private static final String DATABASE_FILE = "db.env";
+  private static final String NODE_FILE = "node.env";
+  private static final String VOTER_FILE = "voter.env";
   private static final String GENESIS = "genesis";
   private static final String DATA = "data";
   private static final String BACKUPS = DATA + "/backups";
@@ -50,7 +50,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   /** Returns the names of all files and directories that a new folder can contain. */
   static Stream<String> names() {
     return Stream.concat(
-        Stream.of(DATABASE, NODE, VOTER, GENESIS, DATA),
+        Stream.of(DATABASE_FILE, NODE_FILE, VOTER_FILE, GENESIS, DATA),
         Stream.of(Service.values())
             .flatMap(service -> Stream.of(service.text() + ".env", service.text() + ".json")));
   }
@@ -61,12 +61,12 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   }
 
   public static boolean isFolder(Path path) {
-    return Files.exists(path.resolve(NODE));
+    return Files.exists(path.resolve(NODE_FILE));
   }
 
   public static boolean isFolderOf(Path path, Machine machine) {
     return isFolder(path)
-        && TextFile.read(path.resolve(NODE)).text().contains(machine.account().privateKey());
+        && TextFile.read(path.resolve(NODE_FILE)).text().contains(machine.account().privateKey());
   }
 
   /**
@@ -79,8 +79,8 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
    */
   public void write(Optional<ViewBackup> genesis, Optional<Machine> before) throws IOException {
     SecretFolder.create(path.resolve(BACKUPS));
-    write(DATABASE, FolderWriter::database, before, new SettingsText());
-    write(NODE, FolderWriter::node, before, providers());
+    write(DATABASE_FILE, FolderWriter::database, before, new SettingsText());
+    write(NODE_FILE, FolderWriter::node, before, providers());
     for (Service service : plan.services()) {
       write(
           service.text() + ".env",
@@ -94,15 +94,15 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     boolean bootstraps = machine.isVoter() && genesis.isPresent();
     if (machine.isVoter()) {
       write(
-          VOTER,
+          VOTER_FILE,
           FolderWriter::voter,
           before,
           new SettingsText()
               .put("RAFT_OWNER", plan.owner().id())
-              .put("RAFT_VOTERS", list(plan.voters()))
+              .put("RAFT_VOTERS", commaSeparated(plan.voters()))
               .put("RAFT_GENESIS", bootstraps ? GENESIS : ""));
     } else {
-      Files.deleteIfExists(path.resolve(VOTER));
+      Files.deleteIfExists(path.resolve(VOTER_FILE));
     }
     if (bootstraps) {
       SecretFolder.write(path.resolve(GENESIS), genesis.orElseThrow().encode());
@@ -115,10 +115,11 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
   }
 
   CustomFiles customFiles() {
-    Map<String, SettingsText> generated = new HashMap<>(Map.of(DATABASE, database(), NODE, node()));
+    Map<String, SettingsText> generated =
+        new HashMap<>(Map.of(DATABASE_FILE, database(), NODE_FILE, node()));
     plan.services().forEach(service -> generated.put(service.text() + ".env", settingsOf(service)));
     if (machine.isVoter()) {
-      generated.put(VOTER, voter());
+      generated.put(VOTER_FILE, voter());
     }
     return new CustomFiles(path, generated);
   }
@@ -128,7 +129,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
    */
   boolean endBootstrap() throws IOException {
     boolean awaitedRecords = Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
-    Path file = path.resolve(VOTER);
+    Path file = path.resolve(VOTER_FILE);
     String old = Files.exists(file) ? TextFile.read(file).text() : "";
     String text = new SettingsText().put("RAFT_GENESIS", "").appliedTo(old);
     boolean hadGenesis = text.length() < old.length();
@@ -138,21 +139,27 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     return hadGenesis || awaitedRecords;
   }
 
+  /**
+   * Creates a settings file, or updates the settings whose generated values differ from those for
+   * the machine {@code before}. The settings in {@code enforced} are always overwritten.
+   */
   private void write(
       String name,
       Function<FolderWriter, SettingsText> generator,
       Optional<Machine> before,
-      SettingsText current)
+      SettingsText enforced)
       throws IOException {
     Path file = path.resolve(name);
     Optional<String> old =
         Files.exists(file) ? Optional.of(TextFile.read(file).text()) : Optional.empty();
-    SettingsText all = generator.apply(this);
+    SettingsText allSettings = generator.apply(this);
     SettingsText changed =
         before
-            .map(former -> all.without(generator.apply(new FolderWriter(path, plan, former))))
-            .orElse(all);
-    String text = current.appliedTo(old.map(changed::appliedTo).orElseGet(all::secretText));
+            .map(former ->
+                allSettings.without(generator.apply(new FolderWriter(path, plan, former))))
+            .orElse(allSettings);
+    String text =
+        enforced.appliedTo(old.map(changed::appliedTo).orElseGet(allSettings::secretText));
     if (!old.equals(Optional.of(text))) {
       SecretFolder.write(file, Bytes.utf8(text));
     }
@@ -189,7 +196,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
             .toList();
     return new SettingsText()
         .put("RPC_PROVIDER_URL", voters.getFirst())
-        .put("RPC_PROVIDER_URL_FALLBACKS", list(voters.subList(1, voters.size())));
+        .put("RPC_PROVIDER_URL_FALLBACKS", commaSeparated(voters.subList(1, voters.size())));
   }
 
   private SettingsText voter() {
@@ -239,7 +246,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     return machine.isOnLoopback() ? machine.address().toString() : "";
   }
 
-  private static String list(List<VoterAddress> voters) {
+  private static String commaSeparated(List<VoterAddress> voters) {
     return voters.stream().map(VoterAddress::toString).collect(joining(","));
   }
 }

@@ -15,7 +15,7 @@ public record Instructions(NetworkDirectory directory) {
   public static final String CLIENT_FILES_CHANGED =
       " The client configuration files have changed; distribute them to the clients when you can.";
 
-  /** Returns how to start machines from their folders. */
+  /** Returns the instructions for starting machines from their folders. */
   public List<String> start(NetworkPlan plan, List<Machine> machines) {
     if (Kubernetes.hasOnlyPods(plan)) {
       return new Kubernetes(directory, plan).start(machines);
@@ -54,7 +54,7 @@ public record Instructions(NetworkDirectory directory) {
         .formatted(directory.folder(machine), machine.host(), FolderWriter.INSTALLED);
   }
 
-  /** Returns how to restart machines whose folders have changed. */
+  /** Returns the instructions for restarting machines whose folders have changed. */
   public List<String> restart(NetworkPlan plan, List<Machine> machines) {
     if (Kubernetes.hasOnlyPods(plan)) {
       return new Kubernetes(directory, plan).restart(machines);
@@ -73,7 +73,7 @@ public record Instructions(NetworkDirectory directory) {
         .toList();
   }
 
-  /** Returns how a new network's machines are found, and what they offer. */
+  /** Returns notes on a new network's redundancy, host names and services. */
   public List<String> describe(NetworkPlan plan) {
     List<String> lines = new ArrayList<>();
     Machine first = plan.machines().getFirst();
@@ -125,10 +125,9 @@ public record Instructions(NetworkDirectory directory) {
   public List<String> changeVotes(NetworkPlan before, NetworkPlan after) {
     List<String> lines = new ArrayList<>();
     for (Machine machine : after.remainingMachines()) {
-      if (before
-          .find(machine.host())
-          .filter(old -> old.isVoter() != machine.isVoter())
-          .isPresent()) {
+      boolean changesRole =
+          before.find(machine.host()).filter(old -> old.isVoter() != machine.isVoter()).isPresent();
+      if (changesRole) {
         lines.add(
             machine.isVoter()
                 ? machine.host() + " becomes a voter: " + startVoter(machine)
@@ -140,7 +139,7 @@ public record Instructions(NetworkDirectory directory) {
     return lines;
   }
 
-  /** Returns how to start the voter of a machine that has run without one. */
+  /** Returns the instruction for starting the voter of a machine that has run without one. */
   public String startVoter(Machine machine) {
     if (Pods.isPod(machine.host())) {
       return "apply " + NetworkDirectory.KUBERNETES + ", and delete its pod";

@@ -36,10 +36,10 @@ import network.wcn.port.storage.engine.FileTree;
  * owner/view           an export of the view after the last change
  * HOST/                each machine's folder, unless this directory itself is that folder
  * client.json          the first client
- * clients/NAME.json    the others
- * compose.yaml         if the owner wants it
- * kubernetes.yaml      likewise
- * prometheus.yml       likewise, with prometheus-targets.yml
+ * clients/NAME.json    the other clients
+ * compose.yaml         optional, for Docker Compose
+ * kubernetes.yaml      only if the machines are Kubernetes pods
+ * prometheus.yml       optional, with prometheus-targets.yml
  * </pre>
  */
 public record NetworkDirectory(Path path) {

@@ -20,8 +20,9 @@ import network.wcn.app.node.service.repair.RepairAdvice;
 /**
  * A machine's health, as reported on its HTTP port.
  *
- * @param ready the page {@code /health/ready}; a missing JSON node if the machine does not reply
- * @param status the page {@code /status}, likewise
+ * @param ready the response of {@code /health/ready}; a missing JSON node if the machine does not
+ *     reply
+ * @param status the response of {@code /status}, or a missing JSON node
  */
 public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   /** Queries all machines concurrently. */
@@ -43,7 +44,7 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     CompletableFuture<JsonNode> ready = pages.read(machine, "/health/ready");
     return ready.thenCombine(
         pages.readAfter(ready, machine, "/status"),
-        (first, second) -> new MachineHealth(machine, first, second));
+        (readyPage, statusPage) -> new MachineHealth(machine, readyPage, statusPage));
   }
 
   public boolean isReachable() {
@@ -80,10 +81,13 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
   public static Optional<String> firstNotReady(List<MachineHealth> machines, BigInteger version) {
     return problems(machines).stream()
         .findFirst()
-        .or(() -> machines.stream().flatMap(health -> health.lag(version).stream()).findFirst());
+        .or(() ->
+            machines.stream()
+                .flatMap(health -> health.outdatedViewProblem(version).stream())
+                .findFirst());
   }
 
-  private Optional<String> lag(BigInteger version) {
+  private Optional<String> outdatedViewProblem(BigInteger version) {
     return status.path("cluster_version").bigIntegerValue().compareTo(version) >= 0
         ? Optional.empty()
         : Optional.of(machine.host() + ": has an outdated cluster view");
@@ -110,7 +114,7 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
           "not ready: "
               + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
               + missingShardsText
-              + (isFull() ? "; " + Unready.DISK_FULL.advice() : "")
+              + (isDiskFull() ? "; " + Unready.DISK_FULL.advice() : "")
               + (ready.has("repair") ? "; " + Printable.line(ready.get("repair").asText()) : ""));
     }
     if (status.isMissingNode()) {
@@ -135,7 +139,7 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
   }
 
-  private boolean isFull() {
+  private boolean isDiskFull() {
     return ready
         .path("reasons")
         .valueStream()

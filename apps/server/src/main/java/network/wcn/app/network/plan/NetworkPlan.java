@@ -30,9 +30,9 @@ import network.wcn.domain.keyspace.Labels;
  * The desired state of a private network, with the keys of all machines. Operators, voters and
  * clients that were added by other commands are not part of it, and are left alone.
  *
- * @param clients by the names that the owner gave them
+ * @param clients the clients, keyed by the names that the owner gave them
  * @param formerVoters the voters of replaced machines, until the Raft group has removed them
- * @param customSettings by the machines' accounts
+ * @param customSettings the owner's additional settings, keyed by machine account
  * @param sharesNamespace whether the Kubernetes namespace is managed elsewhere, so that the
  *     manifest does not declare it
  */
@@ -51,7 +51,10 @@ public record NetworkPlan(
    */
   public static final int MIN_MACHINES = 3;
 
-  /** From this number of machines on there are five replicas and five voters, else three. */
+  /**
+   * With at least this many machines, the default is five replicas and five voters instead of
+   * three.
+   */
   public static final int LARGE_NETWORK_SIZE = 5;
 
   public NetworkPlan {
@@ -75,7 +78,7 @@ public record NetworkPlan(
         List.of(),
         List.of(),
         Map.of(),
-        false);
+        /* sharesNamespace= */ false);
   }
 
   /** Returns a network with new keys, for hosts in the format of {@link HostSpec}. */
@@ -185,7 +188,7 @@ public record NetworkPlan(
             Stage.REPLACING);
     Stream<PeerId> retired =
         Stream.of(old.voter().peer()).filter(peer -> !peer.equals(next.voter().peer()));
-    return withEach(machine -> machine.equals(old) ? next : machine)
+    return mapMachines(machine -> machine.equals(old) ? next : machine)
         .withFormerVoters(Stream.concat(formerVoters.stream(), retired).toList());
   }
 
@@ -197,10 +200,10 @@ public record NetworkPlan(
    */
   @CanIgnoreReturnValue
   public NetworkPlan requireNoConflict(String host) {
-    Machine one = machine(host);
+    Machine candidate = machine(host);
     machines.stream()
-        .filter(other -> !other.equals(one))
-        .forEach(other -> requireCompatible(one, other));
+        .filter(other -> !other.equals(candidate))
+        .forEach(other -> requireCompatible(candidate, other));
     return this;
   }
 
@@ -220,7 +223,7 @@ public record NetworkPlan(
             new Labels(spec.region(), ""),
             Account.random(),
             Keys.random(),
-            false,
+            /* isVoter= */ false,
             stage);
     machines.forEach(other -> requireCompatible(machine, other));
     return machine;
@@ -232,29 +235,30 @@ public record NetworkPlan(
             other.isOnLoopback() && Math.abs(other.basePort() - basePort) < Machine.PORT_STEP);
   }
 
-  private static void requireCompatible(Machine one, Machine other) {
-    String both = other.host() + " and " + one.host();
-    if (other.site().isSameMachineAs(one.site())) {
+  private static void requireCompatible(Machine candidate, Machine other) {
+    String bothHosts = other.host() + " and " + candidate.host();
+    if (other.site().isSameMachineAs(candidate.site())) {
       throw new IllegalArgumentException(
           "%s are the same machine, %s; to try a network locally, use 127.0.0.1, 127.0.0.2 and so on"
-              .formatted(both, one.address()));
+              .formatted(bothHosts, candidate.address()));
     }
-    if (one.isOnLoopback() != other.isOnLoopback()) {
+    if (candidate.isOnLoopback() != other.isOnLoopback()) {
       throw new IllegalArgumentException(
           "%s cannot reach each other: of %s and %s, one is a loopback address. %s"
               .formatted(
-                  both,
+                  bothHosts,
                   other.address(),
-                  one.address(),
-                  one.site()
+                  candidate.address(),
+                  candidate
+                      .site()
                       .loopbackWarning()
                       .or(other.site()::loopbackWarning)
                       .orElse("Use wcn network move to change a machine's address")));
     }
-    if (one.labels().region().isEmpty() != other.labels().region().isEmpty()) {
+    if (candidate.labels().region().isEmpty() != other.labels().region().isEmpty()) {
       throw new IllegalArgumentException(
           "of "
-              + both
+              + bothHosts
               + " only one has a region; either all machines have one (HOST=REGION), or none");
     }
   }
@@ -265,7 +269,8 @@ public record NetworkPlan(
    */
   public NetworkPlan withVotersChosen() {
     List<Machine> chosen = new ArrayList<>();
-    // A machine that is being added needs no restart to become a voter.
+    // Prefer current voters, then regions with fewer voters, then machines that are being added,
+    // because those need no restart to become voters.
     Comparator<Machine> preference =
         Comparator.<Machine, Boolean>comparing(machine -> !machine.isVoter())
             .thenComparingLong(machine ->
@@ -278,11 +283,11 @@ public record NetworkPlan(
               .min(preference)
               .orElseThrow());
     }
-    return withEach(machine -> machine.withVote(chosen.contains(machine)));
+    return mapMachines(machine -> machine.withVote(chosen.contains(machine)));
   }
 
   public NetworkPlan withStage(List<Machine> selected, Stage stage) {
-    return withEach(machine -> selected.contains(machine) ? machine.withStage(stage) : machine);
+    return mapMachines(machine -> selected.contains(machine) ? machine.withStage(stage) : machine);
   }
 
   /**
@@ -411,7 +416,7 @@ public record NetworkPlan(
         shares);
   }
 
-  private NetworkPlan withEach(UnaryOperator<Machine> change) {
+  private NetworkPlan mapMachines(UnaryOperator<Machine> change) {
     return withMachines(machines.stream().map(change).toList());
   }
 

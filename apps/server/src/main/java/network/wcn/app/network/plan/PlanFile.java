@@ -134,17 +134,17 @@ public final class PlanFile {
     return json.has(pointer) ? json.elements(pointer) : List.of();
   }
 
-  private void readClient(String at, boolean hasAccess, Map<String, Client> clients) {
+  private void readClient(String pointer, boolean hasAccess, Map<String, Client> clients) {
     Optional<Client.Keys> keys =
-        json.has(at + "/secret_key")
+        json.has(pointer + "/secret_key")
             ? Optional.of(
                 new Client.Keys(
-                    value(at + "/secret_key", SettingType.SECRET_KEY),
-                    value(at + "/namespace_key", SettingType.SECRET_KEY)))
+                    value(pointer + "/secret_key", SettingType.SECRET_KEY),
+                    value(pointer + "/namespace_key", SettingType.SECRET_KEY)))
             : Optional.empty();
     clients.put(
-        json.value(at + "/name", "the name of a client", Client::checkedName),
-        new Client(value(at + "/peer_id", SettingType.PEER_ID), keys, hasAccess));
+        json.value(pointer + "/name", "the name of a client", Client::checkedName),
+        new Client(value(pointer + "/peer_id", SettingType.PEER_ID), keys, hasAccess));
   }
 
   private NetworkPlan plan() {
@@ -153,8 +153,8 @@ public final class PlanFile {
           "/format", "is not " + FORMAT + ": a later release wrote this file; upgrade wcn");
     }
     Map<String, Client> clients = new LinkedHashMap<>();
-    json.elements("/clients").forEach(at -> readClient(at, true, clients));
-    elementsIfAny("/revoked_clients").forEach(at -> readClient(at, false, clients));
+    json.elements("/clients").forEach(pointer -> readClient(pointer, true, clients));
+    elementsIfAny("/revoked_clients").forEach(pointer -> readClient(pointer, false, clients));
     NetworkPlan plan =
         new NetworkPlan(
             value("/chain/contract_address", SettingType.ADDRESS),
@@ -163,10 +163,10 @@ public final class PlanFile {
             json.elements("/operators").stream().map(this::machine).toList(),
             clients,
             json.elements("/former_voters").stream()
-                .map(at -> value(at, SettingType.PEER_ID))
+                .map(pointer -> value(pointer, SettingType.PEER_ID))
                 .toList(),
             elementsIfAny("/services").stream()
-                .map(at -> value(at, SettingType.oneOf(Service.class)))
+                .map(pointer -> value(pointer, SettingType.oneOf(Service.class)))
                 .toList(),
             customSettings(),
             json.has("/shares_namespace") && value("/shares_namespace", SettingType.FLAG));
@@ -177,43 +177,46 @@ public final class PlanFile {
   }
 
   private Map<OperatorId, CustomSettings> customSettings() {
-    Map<OperatorId, CustomSettings> all = new HashMap<>();
+    Map<OperatorId, CustomSettings> byOperator = new HashMap<>();
     for (String machine : elementsIfAny("/custom_settings")) {
       Map<String, String> entries = new HashMap<>();
-      for (String at : json.elements(machine + "/entries")) {
+      for (String pointer : json.elements(machine + "/entries")) {
         entries.put(
-            json.value(at + "/name", "FILE or FILE:SETTING", CustomSettings::entryName),
+            json.value(pointer + "/name", "FILE or FILE:SETTING", CustomSettings::entryName),
             json.secret(
-                at + "/hex",
+                pointer + "/hex",
                 "hex digits",
                 text -> Bytes.fromHex(text.replaceFirst("^0x", "")).toUtf8()));
       }
-      all.put(value(machine + "/id", SettingType.ADDRESS), new CustomSettings(entries));
+      byOperator.put(value(machine + "/id", SettingType.ADDRESS), new CustomSettings(entries));
     }
-    return all;
+    return byOperator;
   }
 
-  private Machine machine(String at) {
+  private Machine machine(String pointer) {
     return new Machine(
         new Site(
             json.value(
-                at + "/host",
+                pointer + "/host",
                 SettingType.SERVER_HOST.expected(),
                 text -> HostSpec.parse(text).host()),
-            json.value(at + "/address", SettingType.IPV4_ADDRESS.expected(), Ipv4Address::parse),
-            json.has(at + "/found_by_name") && value(at + "/found_by_name", SettingType.FLAG)),
-        value(at + "/base_port", SettingType.integer(1, Machine.MAX_BASE_PORT)),
-        json.value(at + "/region", SettingType.REGION.expected(), text -> new Labels(text, "")),
-        Account.of(value(at + "/private_key", SettingType.ACCOUNT_KEY)),
+            json.value(
+                pointer + "/address", SettingType.IPV4_ADDRESS.expected(), Ipv4Address::parse),
+            json.has(pointer + "/found_by_name")
+                && value(pointer + "/found_by_name", SettingType.FLAG)),
+        value(pointer + "/base_port", SettingType.integer(1, Machine.MAX_BASE_PORT)),
+        json.value(
+            pointer + "/region", SettingType.REGION.expected(), text -> new Labels(text, "")),
+        Account.of(value(pointer + "/private_key", SettingType.ACCOUNT_KEY)),
         new Keys(
-            value(at + "/database_secret_key", SettingType.SECRET_KEY),
-            value(at + "/node_secret_key", SettingType.SECRET_KEY),
-            value(at + "/voter_secret_key", SettingType.SECRET_KEY),
-            json.has(at + "/generation")
-                ? value(at + "/generation", SettingType.integer(1, Integer.MAX_VALUE))
+            value(pointer + "/database_secret_key", SettingType.SECRET_KEY),
+            value(pointer + "/node_secret_key", SettingType.SECRET_KEY),
+            value(pointer + "/voter_secret_key", SettingType.SECRET_KEY),
+            json.has(pointer + "/generation")
+                ? value(pointer + "/generation", SettingType.integer(1, Integer.MAX_VALUE))
                 : 1),
-        value(at + "/votes", SettingType.FLAG),
-        value(at + "/stage", SettingType.oneOf(Stage.class)));
+        value(pointer + "/votes", SettingType.FLAG),
+        value(pointer + "/stage", SettingType.oneOf(Stage.class)));
   }
 
   private <T> T value(String pointer, SettingType<T> type) {

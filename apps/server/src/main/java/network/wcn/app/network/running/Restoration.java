@@ -44,7 +44,7 @@ import network.wcn.wire.onchain.SettingsCodec;
  * unchanged.
  */
 public final class Restoration {
-  private final ObservedNetwork lost;
+  private final ObservedNetwork lostNetwork;
   private final NetworkPlan plan;
   private final ViewBackup genesis;
 
@@ -55,9 +55,9 @@ public final class Restoration {
    * @param renewsKeys whether to use those new keys even for machines whose host is unchanged
    */
   public Restoration(
-      ObservedNetwork lost, NetworkPlan freshPlan, int replicas, boolean renewsKeys) {
-    this.lost = lost;
-    NetworkPlan old = lost.plan();
+      ObservedNetwork lostNetwork, NetworkPlan freshPlan, int replicas, boolean renewsKeys) {
+    this.lostNetwork = lostNetwork;
+    NetworkPlan old = lostNetwork.plan();
     List<Machine> machines =
         renewsKeys ? freshPlan.machines() : withInheritedIdentities(old, freshPlan);
     this.plan =
@@ -75,10 +75,10 @@ public final class Restoration {
         ContractContent.genesis(
             plan,
             replicas,
-            SettingsCodec.decode(lost.view().settings()).withPlacements(Map.of()),
-            QuotaSettings.in(lost.view().settings()),
-            ReleaseSettings.in(lost.view().settings()),
-            KeySpaceSettings.in(lost.view().settings()),
+            SettingsCodec.decode(lostNetwork.view().settings()).withPlacements(Map.of()),
+            QuotaSettings.in(lostNetwork.view().settings()),
+            ReleaseSettings.in(lostNetwork.view().settings()),
+            KeySpaceSettings.in(lostNetwork.view().settings()),
             this::operatorOf);
   }
 
@@ -92,14 +92,15 @@ public final class Restoration {
         old.machines().stream()
             .filter(machine -> freshPlan.find(machine.host()).isEmpty())
             .iterator();
-    List<Machine> heirs = new ArrayList<>();
+    List<Machine> successors = new ArrayList<>();
     for (Machine machine : freshPlan.machines()) {
-      Optional<Machine> same =
+      Optional<Machine> sameHost =
           old.machines().stream().filter(other -> other.host().equals(machine.host())).findFirst();
-      Machine predecessor = same.orElseGet(() -> unmatched.hasNext() ? unmatched.next() : machine);
-      heirs.add(machine.withIdentity(predecessor.account(), same.orElse(machine).keys()));
+      Machine predecessor =
+          sameHost.orElseGet(() -> unmatched.hasNext() ? unmatched.next() : machine);
+      successors.add(machine.withIdentity(predecessor.account(), sameHost.orElse(machine).keys()));
     }
-    return heirs;
+    return successors;
   }
 
   /**
@@ -107,10 +108,10 @@ public final class Restoration {
    * schedule, the first machine takes it over.
    */
   private static Map<OperatorId, CustomSettings> inheritedSettings(
-      NetworkPlan old, List<Machine> heirs, List<Machine> machines) {
+      NetworkPlan old, List<Machine> successors, List<Machine> machines) {
     Map<OperatorId, CustomSettings> settings = new HashMap<>();
     for (int i = 0; i < machines.size(); i++) {
-      settings.put(machines.get(i).account().id(), old.customSettingsOf(heirs.get(i)));
+      settings.put(machines.get(i).account().id(), old.customSettingsOf(successors.get(i)));
     }
     if (settings.values().stream().noneMatch(CustomSettings::schedulesBackups)) {
       old.machines().stream()
@@ -128,7 +129,10 @@ public final class Restoration {
 
   private NodeOperator operatorOf(Machine machine) {
     NodeOperator operator = ContractContent.operator(plan, machine);
-    return lost.operator(machine).map(old -> operator.withClients(old.clients())).orElse(operator);
+    return lostNetwork
+        .operator(machine)
+        .map(old -> operator.withClients(old.clients()))
+        .orElse(operator);
   }
 
   public NetworkPlan plan() {
@@ -146,7 +150,7 @@ public final class Restoration {
   /** Returns what the owner should know before starting the machines. */
   public List<String> warnings() {
     List<String> warnings = new ArrayList<>();
-    lost.operators().stream()
+    lostNetwork.operators().stream()
         .filter(old ->
             plan.findByAccount(old.id()).isEmpty()
                 && old.clients().stream().anyMatch(client -> client.namespaceIndexes().size() > 0))
@@ -155,7 +159,7 @@ public final class Restoration {
                 "no machine has the account "
                     + old.id()
                     + ", so nobody may use its namespaces until it is an operator again"));
-    if (SettingsCodec.decode(lost.view().settings()).allowsVerifiedNamespaces()
+    if (SettingsCodec.decode(lostNetwork.view().settings()).allowsVerifiedNamespaces()
         && layout().replicas() < NetworkPlan.LARGE_NETWORK_SIZE) {
       warnings.add("verified namespaces cannot be used until there are five replicas");
     }
@@ -173,7 +177,7 @@ public final class Restoration {
   public long distributeRecords(
       BackupReader backup, AccountCipher cipher, NetworkDirectory directory) throws IOException {
     try (ScratchDirectory scratch = ScratchDirectory.in(directory.path())) {
-      long count = writeShares(backup, cipher, scratch.path());
+      long count = writeRecordsPerMachine(backup, cipher, scratch.path());
       for (Machine machine : plan.machines()) {
         Path folder = directory.folder(machine);
         SecretFolder.write(folder.resolve(FolderWriter.AWAITS_RECORDS), Bytes.utf8("\n"));
@@ -185,7 +189,7 @@ public final class Restoration {
     }
   }
 
-  private long writeShares(BackupReader backup, AccountCipher cipher, Path scratch)
+  private long writeRecordsPerMachine(BackupReader backup, AccountCipher cipher, Path scratch)
       throws IOException {
     List<OutputStream> files = new ArrayList<>();
     try {

@@ -109,15 +109,18 @@ public record MachineSettings(
     Stream.of(MachineFolder.VOTER, MachineFolder.RELAY, MachineFolder.GATEWAY, MachineFolder.BACKUP)
         .filter(folder::has)
         .forEach(file -> files.put(file, folder.open(file, Map.of())));
-    Function<String, Optional<Environment>> optional = file -> Optional.ofNullable(files.get(file));
+    Function<String, Optional<Environment>> optionalFile =
+        file -> Optional.ofNullable(files.get(file));
     return new MachineSettings(
         folder,
         database,
         node,
-        optional.apply(MachineFolder.VOTER).map(VoterSettings::read),
-        optional.apply(MachineFolder.RELAY).map(RelaySettings::read),
-        optional.apply(MachineFolder.GATEWAY).map(GatewaySettings::read),
-        optional.apply(MachineFolder.BACKUP).map(in -> ScheduleSettings.read(in, folder.path())),
+        optionalFile.apply(MachineFolder.VOTER).map(VoterSettings::read),
+        optionalFile.apply(MachineFolder.RELAY).map(RelaySettings::read),
+        optionalFile.apply(MachineFolder.GATEWAY).map(GatewaySettings::read),
+        optionalFile
+            .apply(MachineFolder.BACKUP)
+            .map(in -> ScheduleSettings.read(in, folder.path())),
         Collections.unmodifiableMap(files));
   }
 

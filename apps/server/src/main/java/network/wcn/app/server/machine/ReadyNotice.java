@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
-/** Ends a machine's start by saying that it is ready, where to reach it, and what to try. */
+/** Prints a notice once a machine is ready, with its addresses and commands to try. */
 final class ReadyNotice {
   private static final Logger log = LoggerFactory.getLogger(ReadyNotice.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);

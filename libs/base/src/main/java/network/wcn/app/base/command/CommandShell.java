@@ -88,7 +88,7 @@ public final class CommandShell {
     try {
       return new RunLast().execute(parsed);
     } catch (Error e) {
-      // Picocli reports exceptions only. A native library that cannot be loaded is an error.
+      // Picocli reports exceptions only. A native library that cannot be loaded throws an Error.
       throw new ExecutionException(innermost(parsed), "the command failed", e);
     }
   }
@@ -100,25 +100,25 @@ public final class CommandShell {
   private static void rejectAccidentalHelp(ParseResult parsed) {
     List<ParseResult> levels =
         Stream.iterate(parsed, Objects::nonNull, ParseResult::subcommand).toList();
-    List<OptionSpec> requests =
+    List<OptionSpec> helpOptions =
         levels.stream()
             .flatMap(level -> level.matchedOptions().stream())
             .filter(option -> option.usageHelp() || option.versionHelp())
             .toList();
     boolean isWholeWord =
-        requests.stream()
+        helpOptions.stream()
             .allMatch(
                 option -> Stream.of(option.names()).anyMatch(parsed.originalArgs()::contains));
     boolean hasValues =
         levels.stream()
             .anyMatch(
                 level -> !level.matchedPositionals().isEmpty() || !level.unmatched().isEmpty());
-    if (!requests.isEmpty() && (hasValues || !isWholeWord)) {
+    if (!helpOptions.isEmpty() && (hasValues || !isWholeWord)) {
       throw new ParameterException(
           innermost(parsed),
           ("nothing was done: %s cannot be combined with other arguments; put -- before a"
                   + " value that begins with -")
-              .formatted(requests.getFirst().shortestName()));
+              .formatted(helpOptions.getFirst().shortestName()));
     }
   }
 
@@ -157,8 +157,8 @@ public final class CommandShell {
           new CommandException(ExitStatus.WRONG_SETTINGS, "WrongSettings", message, failure));
     }
     for (CommandLine group = command; group != null; group = group.getParent()) {
-      if (group.getCommand() instanceof CommandGroup named) {
-        Optional<CommandException> explained = named.explain(failure);
+      if (group.getCommand() instanceof CommandGroup commandGroup) {
+        Optional<CommandException> explained = commandGroup.explain(failure);
         if (explained.isPresent()) {
           return explained;
         }
@@ -169,8 +169,8 @@ public final class CommandShell {
         : Optional.empty();
   }
 
-  private static int reportWrongUsage(ParameterException wrong, String[] arguments) {
-    CommandLine command = wrong.getCommandLine();
+  private static int reportWrongUsage(ParameterException usageError, String[] arguments) {
+    CommandLine command = usageError.getCommandLine();
     if (command.getParseResult() != null) {
       // Picocli attributes the error of a command method to the enclosing group.
       command = innermost(command.getParseResult());
@@ -178,10 +178,10 @@ public final class CommandShell {
     String help = command.getCommandSpec().qualifiedName() + " --help";
     Output output = Output.of(command, wantsJson(arguments));
     output.failure(
-        StrayKeys.hide(String.valueOf(wrong.getMessage())),
+        StrayKeys.hide(String.valueOf(usageError.getMessage())),
         new JsonObject().put("kind", "WrongUsage").put("help", help));
     if (!output.isJson()) {
-      boolean _ = UnmatchedArgumentException.printSuggestions(wrong, command.getErr());
+      boolean _ = UnmatchedArgumentException.printSuggestions(usageError, command.getErr());
       if (command.getSubcommands().isEmpty()) {
         output.note(command.getHelp().fullSynopsis() + "For details, run: " + help);
       } else {

@@ -55,7 +55,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   private final Readiness readiness;
   private final Ticker ticker;
   private final Metrics.Counter stalls;
-  private final Set<Call> running = ConcurrentHashMap.newKeySet();
+  private final Set<Call> runningCalls = ConcurrentHashMap.newKeySet();
 
   /** Two threads, because the probe may hang. */
   private final ScheduledExecutorService threads =
@@ -65,7 +65,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   private volatile boolean isStalled;
   private long lastCheckNanos;
 
-  private record Call(Thread caller, String what, long begunNanos) {}
+  private record Call(Thread caller, String description, long startNanos) {}
 
   /**
    * Makes a watchdog that times calls, and reports stalls once it is {@linkplain #start started}.
@@ -91,13 +91,13 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   }
 
   @Override
-  public <T> T timed(String what, Supplier<T> call) {
-    Call timed = new Call(Thread.currentThread(), what, ticker.nanos());
-    running.add(timed);
+  public <T> T timed(String description, Supplier<T> call) {
+    Call timed = new Call(Thread.currentThread(), description, ticker.nanos());
+    runningCalls.add(timed);
     try {
       return call.get();
     } finally {
-      running.remove(timed);
+      runningCalls.remove(timed);
     }
   }
 
@@ -113,7 +113,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
 
   private Optional<Call> oldest() {
     long now = ticker.nanos();
-    return running.stream().max(Comparator.comparingLong(call -> now - call.begunNanos));
+    return runningCalls.stream().max(Comparator.comparingLong(call -> now - call.startNanos));
   }
 
   private Duration oldestAge() {
@@ -121,7 +121,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
   }
 
   private Duration ageOf(Call call) {
-    return Duration.ofNanos(ticker.nanos() - call.begunNanos);
+    return Duration.ofNanos(ticker.nanos() - call.startNanos);
   }
 
   /** Updates the readiness. Logging comes last, because the log may be on the stalled disk. */
@@ -140,7 +140,7 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
     if (stalled.isPresent()) {
       stalls.increment();
       log.atError()
-          .addKeyValue("call", stalled.get().what)
+          .addKeyValue("call", stalled.get().description)
           .addKeyValue("caller", stalled.get().caller.getName())
           .addKeyValue("seconds", ageOf(stalled.get()).toSeconds())
           .addKeyValue("advice", Unready.DISK_STALLED.advice())

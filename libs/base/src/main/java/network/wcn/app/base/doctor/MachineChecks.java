@@ -25,17 +25,18 @@ import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.app.base.memory.MemoryBudget;
 
 /**
- * Checks what a node and a database both need: machine, settings, files with secrets, ports.
+ * The {@code doctor} checks that nodes and databases share: hardware, kernel limits, settings, the
+ * permissions of secret files, and ports.
  *
  * @see "docs/operate/troubleshooting.md"
  */
 public final class MachineChecks {
-  private static final int OPEN_FILES = 65_536;
-  private static final int SOCKET_BUFFER_BYTES = 2_500_000;
+  private static final int MIN_OPEN_FILES = 65_536;
+  private static final int MIN_SOCKET_BUFFER_BYTES = 2_500_000;
   private static final double GIGABYTE = 1e9;
 
   /** The kernel keeps some of the memory for itself. */
-  private static final double VISIBLE_MEMORY = 0.95;
+  private static final double USABLE_MEMORY_FRACTION = 0.95;
 
   /** Where the packages expect settings. */
   private static final Path INSTALLED_SETTINGS = Path.of("/etc/wcn");
@@ -61,16 +62,16 @@ public final class MachineChecks {
     double memory = MemoryBudget.ofProcess().totalBytes() / GIGABYTE;
     checkup.recommend(
         "memory",
-        memory >= VISIBLE_MEMORY * memoryGigabytes,
+        memory >= USABLE_MEMORY_FRACTION * memoryGigabytes,
         String.format(Locale.ROOT, "%.1f GB", memory),
         memoryGigabytes + " GB are recommended");
     if (bean instanceof UnixOperatingSystemMXBean unix) {
       long files = unix.getMaxFileDescriptorCount();
       checkup.recommend(
           "open files",
-          files >= OPEN_FILES,
+          files >= MIN_OPEN_FILES,
           Long.toString(files),
-          "allow " + OPEN_FILES + " (ulimit -n, or LimitNOFILE of systemd)");
+          "allow " + MIN_OPEN_FILES + " (ulimit -n, or LimitNOFILE of systemd)");
     }
     checkSocketBuffer("UDP receive buffer", "rmem_max");
     checkSocketBuffer("UDP send buffer", "wmem_max");
@@ -81,12 +82,12 @@ public final class MachineChecks {
     if (!Files.exists(file)) {
       return;
     }
-    String advice = "run sysctl -w net.core." + name + "=" + SOCKET_BUFFER_BYTES;
+    String advice = "run sysctl -w net.core." + name + "=" + MIN_SOCKET_BUFFER_BYTES;
     // The kernel returns this file's content only to the first read, and
     // Files.readString starts by reading a single byte.
     try (BufferedReader reader = Files.newBufferedReader(file)) {
       long bytes = Long.parseLong(reader.readLine());
-      checkup.recommend(requirement, bytes >= SOCKET_BUFFER_BYTES, bytes + " bytes", advice);
+      checkup.recommend(requirement, bytes >= MIN_SOCKET_BUFFER_BYTES, bytes + " bytes", advice);
     } catch (IOException | NumberFormatException e) {
       checkup.recommend(requirement, false, "cannot be read: " + InputException.causeOf(e), advice);
     }
@@ -109,11 +110,11 @@ public final class MachineChecks {
     return problems.isEmpty();
   }
 
-  private void checkSecretFiles(List<Path> named) {
+  private void checkSecretFiles(List<Path> secretFiles) {
     List<Path> exposed = new ArrayList<>();
     try (Stream<Path> installed =
         Files.isReadable(INSTALLED_SETTINGS) ? Files.walk(INSTALLED_SETTINGS) : Stream.empty()) {
-      Stream.concat(named.stream(), installed.filter(Files::isRegularFile))
+      Stream.concat(secretFiles.stream(), installed.filter(Files::isRegularFile))
           .filter(MachineChecks::isOpenToOthers)
           .forEach(exposed::add);
     } catch (IOException | UncheckedIOException e) {
@@ -141,9 +142,9 @@ public final class MachineChecks {
   /**
    * Checks that the ports are free or held by the running server. Returns whether it is running.
    */
-  public boolean checkPorts(int metrics, int... udp) {
-    boolean isRunning = isServing(metrics);
-    List<String> taken = isRunning ? List.of() : takenPorts(metrics, udp);
+  public boolean checkPorts(int metricsPort, int... udpPorts) {
+    boolean isRunning = isServing(metricsPort);
+    List<String> taken = isRunning ? List.of() : takenPorts(metricsPort, udpPorts);
     checkup.require(
         "ports",
         taken.isEmpty(),
@@ -155,12 +156,12 @@ public final class MachineChecks {
   }
 
   /** Returns those of the ports that cannot be bound, such as "UDP 3000". */
-  public static List<String> takenPorts(int tcp, int... udp) {
+  public static List<String> takenPorts(int tcpPort, int... udpPorts) {
     List<String> taken = new ArrayList<>();
-    if (!isFree(() -> new ServerSocket(tcp))) {
-      taken.add("TCP " + tcp);
+    if (!isFree(() -> new ServerSocket(tcpPort))) {
+      taken.add("TCP " + tcpPort);
     }
-    for (int port : udp) {
+    for (int port : udpPorts) {
       if (!isFree(() -> new DatagramSocket(port))) {
         taken.add("UDP " + port);
       }

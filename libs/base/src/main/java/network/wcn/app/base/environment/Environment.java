@@ -39,7 +39,7 @@ public final class Environment {
   private static final String FILE_SUFFIX = "_FILE";
 
   /** Other variables that a settings file may contain: for the start script, TLS and proxies. */
-  private static final Set<String> READ_ELSEWHERE =
+  private static final Set<String> EXTERNALLY_READ_VARIABLES =
       Set.of(
           "JAVA_OPTS",
           "WCN_CLASS_PATH",
@@ -192,7 +192,7 @@ public final class Environment {
     Path file = resolvePath(variable, UserPath.parse(variable.text()));
     secretFiles.add(file);
     return SecretFiles.read(
-        file, type.expected(), text -> type.parser().apply(checkedForExamples(variable, text)));
+        file, type.expected(), text -> type.parser().apply(checkNotExampleKey(variable, text)));
   }
 
   private <T> T parse(Given variable, SettingType<T> type) {
@@ -207,7 +207,7 @@ public final class Environment {
         variable.assignment().isEmpty() ? Leftovers.in(text) : Optional.empty();
     T value;
     try {
-      value = type.parse(type.secret() ? checkedForExamples(variable, text) : text);
+      value = type.parse(type.secret() ? checkNotExampleKey(variable, text) : text);
     } catch (WrongValueException e) {
       throw leftover.map(WrongValueException::new).orElse(e);
     }
@@ -235,7 +235,7 @@ public final class Environment {
   }
 
   /** Returns {@code text}, and records a problem if it is a publicly known key. */
-  private String checkedForExamples(Given variable, String text) {
+  private String checkNotExampleKey(Given variable, String text) {
     if (ExampleKeys.contains(text)) {
       problem(
           variable.name(),
@@ -246,8 +246,8 @@ public final class Environment {
   }
 
   /**
-   * Rejects an ambiguous path: data may exist under the literal name, in which another parser kept
-   * the tilde or the comment.
+   * Rejects a path if its unprocessed text also names an existing file. That happens when another
+   * parser did not expand a tilde or strip a comment, and the data may be there.
    */
   private static void requireUnambiguous(Path path, String verbatim) {
     try {
@@ -265,7 +265,8 @@ public final class Environment {
 
   private Stream<Given> unknownVariables() {
     return given.all().stream()
-        .filter(each -> !isSetting(each.name()) && !READ_ELSEWHERE.contains(each.name()));
+        .filter(
+            each -> !isSetting(each.name()) && !EXTERNALLY_READ_VARIABLES.contains(each.name()));
   }
 
   private Optional<Problem> misspelling(Given unknown) {

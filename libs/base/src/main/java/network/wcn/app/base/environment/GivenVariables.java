@@ -55,17 +55,18 @@ public final class GivenVariables {
   }
 
   public GivenVariables(Map<String, String> environment) {
-    Map<String, String> upper = new TreeMap<>();
+    Map<String, String> upperCased = new TreeMap<>();
     // If a name appears in two spellings, the upper-case one wins.
     environment.forEach((name, value) ->
-        upper.merge(upper(name), value, (other, _) -> upper(name).equals(name) ? value : other));
-    this.directory = upper.getOrDefault(DIRECTORY, "");
-    for (String file : upper.getOrDefault(FILES, "").split(":", -1)) {
+        upperCased.merge(
+            upper(name), value, (other, _) -> upper(name).equals(name) ? value : other));
+    this.directory = upperCased.getOrDefault(DIRECTORY, "");
+    for (String file : upperCased.getOrDefault(FILES, "").split(":", -1)) {
       if (!file.isEmpty()) {
         addFile(file);
       }
     }
-    upper.forEach(this::addFromEnvironment);
+    upperCased.forEach(this::addFromEnvironment);
   }
 
   /** Returns the variables of this process, skipping files and lines that cannot be read. */
@@ -76,7 +77,7 @@ public final class GivenVariables {
   /**
    * Returns a variable of this process, for commands that need only a few.
    *
-   * @throws ConfigurationException if a file of settings is wrong
+   * @throws ConfigurationException if a a settings file is invalid
    */
   public static @Nullable String lookUp(String name) {
     GivenVariables given = ProcessHolder.VARIABLES;
@@ -112,8 +113,8 @@ public final class GivenVariables {
     Map<String, String> settings = new TreeMap<>();
     SettingsFile.read(
             file,
-            wrong -> {
-              throw wrong;
+            error -> {
+              throw error;
             })
         .forEach(line -> settings.put(upper(line.name()), line.value()));
     return settings;
@@ -136,8 +137,8 @@ public final class GivenVariables {
     }
   }
 
-  private void refuseLine(InputException wrong) {
-    problems.add(new Problem(wrong.place(), wrong.reason(), ""));
+  private void refuseLine(InputException error) {
+    problems.add(new Problem(error.place(), error.reason(), ""));
   }
 
   private void addFromFile(Assignment line) {

@@ -45,7 +45,8 @@ public record SettingType<T>(
   private static final int KEY_SIZE_BYTES = 32;
   private static final Pattern LIST_SEPARATOR = Pattern.compile("[,\\s\\h]+");
   private static final Inet4Address LOOPBACK = HostName.literal("127.0.0.1");
-  private static final PeerId ANY_PEER = PeerId.ofEd25519(Bytes.wrap(new byte[KEY_SIZE_BYTES]));
+  private static final PeerId PLACEHOLDER_PEER =
+      PeerId.ofEd25519(Bytes.wrap(new byte[KEY_SIZE_BYTES]));
 
   public static final SettingType<Boolean> FLAG =
       named("true or false", false, Map.of("true", true, "false", false));
@@ -77,9 +78,9 @@ public record SettingType<T>(
           InetAddress.getLoopbackAddress(),
           text -> text.contains(":") ? InetAddress.ofLiteral(text) : HostName.literal(text));
 
-  /** The peer ID, in base58, of a peer that can connect: that of an Ed25519 key. */
+  /** The base58 peer ID of an Ed25519 key. Peers with other kinds of key cannot connect. */
   public static final SettingType<PeerId> PEER_ID =
-      nonSecret("a peer ID such as 12D3KooW...", ANY_PEER, SettingType::peer);
+      nonSecret("a peer ID such as 12D3KooW...", PLACEHOLDER_PEER, SettingType::peer);
 
   public static final SettingType<OperatorId> ADDRESS =
       nonSecret("an address: 0x and 40 hex digits", OperatorId.ZERO, OperatorId::parse);
@@ -94,7 +95,7 @@ public record SettingType<T>(
   public static final SettingType<SecretKey> SECRET_KEY =
       new SettingType<>(
           "standard base64 of 32 bytes",
-          true,
+          /* secret= */ true,
           () -> new SecretKey(Bytes.wrap(new byte[KEY_SIZE_BYTES])),
           SecretKey::parse);
 
@@ -102,14 +103,17 @@ public record SettingType<T>(
   public static final SettingType<ClusterKey> CLUSTER_KEY =
       new SettingType<>(
           "64 hex digits",
-          true,
+          /* secret= */ true,
           () -> new ClusterKey(Bytes.wrap(new byte[KEY_SIZE_BYTES])),
           ClusterKey::parse);
 
   /** The key of an account that signs transactions. */
   public static final SettingType<String> ACCOUNT_KEY =
       new SettingType<>(
-          "64 hex digits that are a secp256k1 key", true, () -> "", AccountKey::check);
+          "64 hex digits that are a secp256k1 key",
+          /* secret= */ true,
+          () -> "",
+          AccountKey::check);
 
   public static final SettingType<Long> CHAIN_ID =
       nonSecret("a chain ID, 1 or more", 1L, text -> number(text, 1, Long.MAX_VALUE));
@@ -223,7 +227,7 @@ public record SettingType<T>(
   public static SettingType<URI> url(List<String> schemes) {
     return new SettingType<>(
         "a URL that begins with " + String.join(":// or ", schemes) + "://",
-        true,
+        /* secret= */ true,
         () -> URI.create(schemes.getFirst() + "://localhost"),
         text -> {
           URI url = URI.create(text);
@@ -237,7 +241,7 @@ public record SettingType<T>(
   /** Returns a type whose text is not secret, and so may be printed. */
   public static <T> SettingType<T> nonSecret(
       String expected, T placeholder, Function<String, T> parser) {
-    return new SettingType<>(expected, false, () -> placeholder, parser);
+    return new SettingType<>(expected, /* secret= */ false, () -> placeholder, parser);
   }
 
   private static long u32(String text) {

@@ -28,17 +28,24 @@ import network.wcn.app.base.input.TextFile.Line;
  * rejected, never skipped, because it might be the line that restricts access to the database.
  */
 final class SettingsFile {
+  /** Group 1 is the name, and group 2 is everything after the "=" or ":". */
   private static final Pattern ASSIGNMENT =
       Pattern.compile("(?s)(?:export\\h+|-\\h+)?([A-Za-z_]\\w*)\\h*(?:=|:(?=\\h))(.*)");
+
+  /** An empty line, a comment line, or a YAML header line of a Compose file. */
   private static final Pattern IGNORED = Pattern.compile("(?s)|[#;].*|---|environment:");
-  private static final Pattern COMMENT = Pattern.compile("(?s)(?<![\\h\\\\])\\h+#.*");
+
+  private static final Pattern TRAILING_COMMENT = Pattern.compile("(?s)(?<![\\h\\\\])\\h+#.*");
   private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
   private static final Pattern QUOTED_ESCAPE = Pattern.compile("\\\\([\"\\\\$`])");
   private static final Pattern SINGLE_QUOTED = Pattern.compile("(?s)'([^']*+)'(.*)");
   private static final Pattern DOUBLE_QUOTED =
       Pattern.compile("(?s)\"((?:[^\"\\\\]++|\\\\.)*+)\"(.*)");
+
+  /** A variable or a command substitution, which a shell would expand. */
   private static final Pattern EXPANSION =
       Pattern.compile("\\$\\{\\w+[^}]*}|^\\$\\(.*\\)$|^\\$[A-Z_]+(/|$)");
+
   private static final Pattern SECOND_ASSIGNMENT =
       Pattern.compile("\\s[A-Z][A-Z0-9]*_[A-Z0-9_]+\\h*(=|:\\h)");
   private static final Pattern TYPOGRAPHIC_QUOTE = Pattern.compile("[\\p{Pi}\\p{Pf}„]");
@@ -63,11 +70,11 @@ final class SettingsFile {
   }
 
   /**
-   * Returns the settings of a file in order, and passes each invalid line to {@code refused}.
+   * Returns the settings of a file in order, and passes each invalid line to {@code onInvalidLine}.
    *
    * @throws InputException if the file cannot be read
    */
-  static List<Assignment> read(Path path, Consumer<InputException> refused) {
+  static List<Assignment> read(Path path, Consumer<InputException> onInvalidLine) {
     SettingsFile file = new SettingsFile(TextFile.read(path).lines());
     List<Assignment> assignments = new ArrayList<>();
     while (!file.lines.isEmpty()) {
@@ -77,7 +84,7 @@ final class SettingsFile {
           assignments.add(file.assignment(line));
         }
       } catch (InputException e) {
-        refused.accept(e);
+        onInvalidLine.accept(e);
       }
     }
     return assignments;
@@ -160,7 +167,7 @@ final class SettingsFile {
   }
 
   private static String withoutComment(String text) {
-    return COMMENT.matcher(text).replaceFirst("");
+    return TRAILING_COMMENT.matcher(text).replaceFirst("");
   }
 
   private static String unescape(String text) {

@@ -64,7 +64,7 @@ public final class SystemTrust {
   private static boolean isInstalled;
 
   private final Set<Path> sources = ConcurrentHashMap.newKeySet();
-  private volatile Optional<X509TrustManager> loaded = Optional.empty();
+  private volatile Optional<X509TrustManager> cachedManager = Optional.empty();
 
   SystemTrust() {}
 
@@ -104,7 +104,7 @@ public final class SystemTrust {
       throw text.refusal("holds no certificate in PEM");
     }
     INSTANCE.sources.add(file);
-    INSTANCE.loaded = Optional.empty();
+    INSTANCE.cachedManager = Optional.empty();
   }
 
   /** Returns the process's socket factory for outgoing TLS connections. */
@@ -125,7 +125,7 @@ public final class SystemTrust {
             variables.text(DIRECTORIES).stream().flatMap(list -> Stream.of(list.split(":", -1))))
         .filter(name -> !name.isEmpty())
         .forEach(name -> sources.add(variables.inDirectory(Path.of(name))));
-    loaded = Optional.empty();
+    cachedManager = Optional.empty();
   }
 
   SSLContext context() {
@@ -139,7 +139,7 @@ public final class SystemTrust {
   private SSLContext context(KeyManager[] clientKeys) {
     try {
       SSLContext context = SSLContext.getInstance("TLS");
-      context.init(clientKeys, new TrustManager[] {new Manager()}, null);
+      context.init(clientKeys, new TrustManager[] {new ReloadingTrustManager()}, null);
       return context;
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("TLS cannot be set up: " + e.getMessage(), e);
@@ -231,17 +231,17 @@ public final class SystemTrust {
             .collect(Collectors.joining());
   }
 
-  private final class Manager implements X509TrustManager {
+  private final class ReloadingTrustManager implements X509TrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType)
         throws CertificateException {
       try {
-        Optional<X509TrustManager> known = loaded;
-        X509TrustManager manager = known.isPresent() ? known.get() : load();
+        Optional<X509TrustManager> cached = cachedManager;
+        X509TrustManager manager = cached.isPresent() ? cached.get() : load();
         manager.checkServerTrusted(chain, authType);
-        loaded = Optional.of(manager);
+        cachedManager = Optional.of(manager);
       } catch (GeneralSecurityException | IOException e) {
-        loaded = Optional.empty();
+        cachedManager = Optional.empty();
         throw new CertificateException(explain(chain, e), e);
       }
     }
@@ -254,7 +254,7 @@ public final class SystemTrust {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-      return loaded.map(X509TrustManager::getAcceptedIssuers).orElse(new X509Certificate[0]);
+      return cachedManager.map(X509TrustManager::getAcceptedIssuers).orElse(new X509Certificate[0]);
     }
   }
 }

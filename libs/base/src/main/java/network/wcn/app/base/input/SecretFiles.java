@@ -28,8 +28,8 @@ public final class SecretFiles {
   /**
    * Returns the secret that a file holds.
    *
-   * @param expected what a correct secret is, to be read after "expected"
-   * @param parser throws {@link IllegalArgumentException} for a wrong text
+   * @param expected describes a valid secret, as a phrase that follows "expected"
+   * @param parser throws {@link IllegalArgumentException} for invalid text
    * @throws InputException if the file cannot be read or holds no such secret
    */
   public static <T> T read(Path path, String expected, Function<String, T> parser) {

@@ -18,8 +18,8 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 
 /**
- * A user's text file, whichever editor or shell saved it: UTF-8, UTF-16 or UTF-32, with or without
- * a byte order mark, with any line ends.
+ * Reads a user's text file in any common encoding: UTF-8, UTF-16 or UTF-32, with or without a byte
+ * order mark, with any line ends.
  *
  * <p>Bytes of another encoding become U+FFFD. They do no harm in a comment; {@link
  * Line#requireDecoded} refuses them in a value. Nothing here prints the content.
@@ -28,11 +28,13 @@ public final class TextFile {
   private static final int MAX_SIZE_BYTES = 16 << 20;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** The mark of UTF-32LE begins with that of UTF-16LE, so it is tried first. */
+  /** The byte order mark of UTF-32LE begins with that of UTF-16LE, so it is tried first. */
   private static final List<Charset> WIDE_CHARSETS =
       List.of(UTF_32LE, UTF_32BE, UTF_16LE, UTF_16BE);
 
-  /** White space, also the no-break and zero-width kinds that come along from web pages. */
+  /**
+   * White space, including the no-break and zero-width characters in text pasted from web pages.
+   */
   private static final String BLANK = "[\\s\\p{Z}\\u200B\\uFEFF]";
 
   private static final Pattern SURROUNDING_BLANKS =
@@ -42,9 +44,9 @@ public final class TextFile {
   private final Bytes bytes;
   private final String text;
 
-  /** One line of a file, without its end; {@code number} counts from 1. */
+  /** One line of a file, without its line terminator; {@code number} counts from 1. */
   public record Line(Path file, int number, String text) {
-    /** Returns file and number, as messages name them. */
+    /** Returns the file name and line number, for error messages. */
     public String place() {
       return file + ", line " + number;
     }

@@ -20,10 +20,12 @@ import network.wcn.port.metrics.Metrics;
  */
 public final class SystemGauges {
   private static final Path MEMORY = Path.of("/proc/meminfo");
-  private static final Path CONTROL_GROUP = Path.of("/sys/fs/cgroup/memory.stat");
+  private static final Path CGROUP_MEMORY = Path.of("/sys/fs/cgroup/memory.stat");
   private static final Path NETWORK = Path.of("/proc/net/dev");
   private static final Path STATUS = Path.of("/proc/self/status");
-  private static final double KIBI = 1024;
+  private static final double BYTES_PER_KIB = 1024;
+  private static final int RECEIVED_BYTES_COLUMN = 0;
+  private static final int SENT_BYTES_COLUMN = 8;
 
   private SystemGauges() {}
 
@@ -57,18 +59,18 @@ public final class SystemGauges {
     if (readLines(MEMORY).isEmpty()) {
       return;
     }
-    metrics.gauge("wcn_total_memory", () -> kibibytes(MEMORY, "MemTotal:"));
-    metrics.gauge("wcn_free_memory", () -> kibibytes(MEMORY, "MemFree:"));
-    metrics.gauge("wcn_available_memory", () -> kibibytes(MEMORY, "MemAvailable:"));
+    metrics.gauge("wcn_total_memory", () -> readSizeBytes(MEMORY, "MemTotal:"));
+    metrics.gauge("wcn_free_memory", () -> readSizeBytes(MEMORY, "MemFree:"));
+    metrics.gauge("wcn_available_memory", () -> readSizeBytes(MEMORY, "MemAvailable:"));
     metrics.gauge(
         "wcn_used_memory",
-        () -> kibibytes(MEMORY, "MemTotal:") - kibibytes(MEMORY, "MemAvailable:"));
+        () -> readSizeBytes(MEMORY, "MemTotal:") - readSizeBytes(MEMORY, "MemAvailable:"));
   }
 
   private static void registerControlGroup(Metrics metrics) {
-    for (String line : readLines(CONTROL_GROUP)) {
+    for (String line : readLines(CGROUP_MEMORY)) {
       String stat = line.substring(0, Math.max(0, line.indexOf(' ')));
-      metrics.gauge("wcn_memory_stat", () -> number(CONTROL_GROUP, stat, 0), "stat", stat);
+      metrics.gauge("wcn_memory_stat", () -> readNumber(CGROUP_MEMORY, stat, 0), "stat", stat);
     }
   }
 
@@ -77,9 +79,9 @@ public final class SystemGauges {
       int colon = line.indexOf(':');
       if (colon >= 0) {
         String name = line.substring(0, colon).strip();
-        String start = name + ":";
-        DoubleSupplier received = () -> number(NETWORK, start, 0);
-        DoubleSupplier sent = () -> number(NETWORK, start, 8);
+        String linePrefix = name + ":";
+        DoubleSupplier received = () -> readNumber(NETWORK, linePrefix, RECEIVED_BYTES_COLUMN);
+        DoubleSupplier sent = () -> readNumber(NETWORK, linePrefix, SENT_BYTES_COLUMN);
         metrics.gauge("wcn_network_tx_bytes_total", sent, "network", name);
         metrics.gauge("wcn_network_rx_bytes_total", received, "network", name);
       }
@@ -93,8 +95,8 @@ public final class SystemGauges {
     metrics.gauge("wcn_process_heap_max_bytes", runtime::maxMemory);
     metrics.gauge("wcn_process_cpu_seconds", SystemGauges::cpuSeconds);
     if (!readLines(STATUS).isEmpty()) {
-      metrics.gauge("wcn_process_resident_memory_bytes", () -> kibibytes(STATUS, "VmRSS:"));
-      metrics.gauge("wcn_process_threads", () -> number(STATUS, "Threads:", 0));
+      metrics.gauge("wcn_process_resident_memory_bytes", () -> readSizeBytes(STATUS, "VmRSS:"));
+      metrics.gauge("wcn_process_threads", () -> readNumber(STATUS, "Threads:", 0));
     }
   }
 
@@ -103,22 +105,24 @@ public final class SystemGauges {
     return used.toMillis() / 1000.0;
   }
 
-  private static double kibibytes(Path file, String start) {
-    return number(file, start, 0) * KIBI;
+  private static double readSizeBytes(Path file, String linePrefix) {
+    return readNumber(file, linePrefix, 0) * BYTES_PER_KIB;
   }
 
-  private static double number(Path file, String start, int column) {
-    String[] columns = columns(file, start);
+  private static double readNumber(Path file, String linePrefix, int column) {
+    String[] columns = columns(file, linePrefix);
     return column < columns.length ? Double.parseDouble(columns[column]) : Double.NaN;
   }
 
-  /** Returns the words that follow {@code start} on the first line that begins with it, if any. */
-  private static String[] columns(Path file, String start) {
+  /**
+   * Returns the words that follow {@code linePrefix} on the first line that begins with it, if any.
+   */
+  private static String[] columns(Path file, String linePrefix) {
     return readLines(file).stream()
         .map(String::strip)
-        .filter(line -> line.startsWith(start))
+        .filter(line -> line.startsWith(linePrefix))
         .findFirst()
-        .map(line -> line.substring(start.length()).strip().split("\\s+", -1))
+        .map(line -> line.substring(linePrefix.length()).strip().split("\\s+", -1))
         .orElseGet(() -> new String[0]);
   }
 
@@ -131,15 +135,15 @@ public final class SystemGauges {
     }
   }
 
-  /** How busy a core was between two exports. */
+  /** The utilization of one CPU core since the previous metrics scrape. */
   private static final class CoreUsage {
     private static final Path STATISTICS = Path.of("/proc/stat");
-    private static final int IDLE = 3;
-    private static final int WAITING = 4;
+    private static final int IDLE_COLUMN = 3;
+    private static final int IOWAIT_COLUMN = 4;
 
     private final String name;
-    private long total;
-    private long idle;
+    private long totalTicks;
+    private long idleTicks;
 
     private CoreUsage(String name) {
       this.name = name;
@@ -149,10 +153,10 @@ public final class SystemGauges {
       int core = 0;
       for (String line : readLines(STATISTICS)) {
         if (line.matches("cpu\\d+ .*")) {
-          CoreUsage use = new CoreUsage(line.substring(0, line.indexOf(' ') + 1));
+          CoreUsage usage = new CoreUsage(line.substring(0, line.indexOf(' ') + 1));
           metrics.gauge(
               "wcn_cpu_usage_percent_per_core_gauge",
-              use::percent,
+              usage::percent,
               "n_core",
               Integer.toString(core++));
         }
@@ -161,14 +165,16 @@ public final class SystemGauges {
 
     private synchronized double percent() {
       String[] columns = columns(STATISTICS, name);
-      if (columns.length <= WAITING) {
+      if (columns.length <= IOWAIT_COLUMN) {
         return Double.NaN; // The core was switched off.
       }
-      long lastTotal = total;
-      long lastIdle = idle;
-      total = Stream.of(columns).mapToLong(Long::parseLong).sum();
-      idle = Long.parseLong(columns[IDLE]) + Long.parseLong(columns[WAITING]);
-      return total == lastTotal ? 0 : 100 - 100.0 * (idle - lastIdle) / (total - lastTotal);
+      long lastTotal = totalTicks;
+      long lastIdle = idleTicks;
+      totalTicks = Stream.of(columns).mapToLong(Long::parseLong).sum();
+      idleTicks = Long.parseLong(columns[IDLE_COLUMN]) + Long.parseLong(columns[IOWAIT_COLUMN]);
+      return totalTicks == lastTotal
+          ? 0
+          : 100 - 100.0 * (idleTicks - lastIdle) / (totalTicks - lastTotal);
     }
   }
 }
