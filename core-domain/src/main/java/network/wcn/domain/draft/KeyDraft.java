@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
@@ -165,10 +164,10 @@ public final class KeyDraft {
     if (reads.usedFieldCount() > KeySelection.MAX_NAMED_FIELDS) {
       throw KeyTooLargeException.ofFields();
     }
-    long valueBytes =
-        Stream.concat(singleEdit.stream(), fieldEdits.values().stream())
-            .mapToLong(edit -> edit instanceof KeyChange.Put put ? put.value().size() : 0)
-            .sum();
+    long valueBytes = singleEdit.orElse(null) instanceof KeyChange.Put put ? put.value().size() : 0;
+    for (KeyChange.Edit edit : fieldEdits.values()) {
+      valueBytes += edit instanceof KeyChange.Put put ? put.value().size() : 0;
+    }
     if (reads.sizeBytes() + valueBytes > RequestLimits.MAX_COMPARE_AND_SET_BYTES) {
       throw KeyTooLargeException.ofBytes();
     }

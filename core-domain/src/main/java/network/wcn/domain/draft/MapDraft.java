@@ -138,9 +138,10 @@ public final class MapDraft {
       return true;
     }
     // The first live field usually decides this, however many fields were deleted.
-    return reads.leading(1).stream().anyMatch(isUnedited)
-        || (!reads.leading(1).isEmpty()
-            && reads.leading(countEditedStoredFields() + 1).stream().anyMatch(isUnedited));
+    List<Bytes> first = reads.leading(1);
+    return !first.isEmpty()
+        && (isUnedited.test(first.getFirst())
+            || reads.leading(countEditedStoredFields() + 1).stream().anyMatch(isUnedited));
   }
 
   private int countEditedStoredFields() {

@@ -177,7 +177,14 @@ final class ReadSet {
   List<Bytes> leading(int count) {
     requireLeading(count);
     usedLeadingCount = Math.max(usedLeadingCount, count);
-    return snapshot.leading().stream().limit(count).map(MapEntry::field).toList();
+    List<Bytes> names = new ArrayList<>();
+    leadingEntries(count).forEach(entry -> names.add(entry.field()));
+    return names;
+  }
+
+  private List<MapEntry> leadingEntries(int count) {
+    List<MapEntry> all = snapshot.leading();
+    return all.size() <= count ? all : all.subList(0, count);
   }
 
   private void requireLeading(int count) {
@@ -218,7 +225,7 @@ final class ReadSet {
             key(), List.copyOf(usedFields), usesValues, usedLeadingCount, /* probes= */ false);
     List<Optional<LiveRecord>> named = new ArrayList<>(List.of(single()));
     usedFields.forEach(name -> named.add(loadedFields.getOrDefault(name, Optional.empty())));
-    List<MapEntry> leading = snapshot.leading().stream().limit(usedLeadingCount).toList();
+    List<MapEntry> leading = leadingEntries(usedLeadingCount);
     return KeyCondition.of(
         used,
         new KeySnapshot(unixMillis(), header(), named, leading, leading.size() < usedLeadingCount),

@@ -1,10 +1,9 @@
 package network.wcn.domain.operation;
 
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 
@@ -68,21 +67,19 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
 
   /** Returns the latest expiration that a record gets, if any gets one. */
   public Optional<Expiration> latestExpiration() {
-    Stream<Expiration> recordExpirations =
-        named.stream()
-            .flatMap(Optional::stream)
-            .flatMap(edit ->
-                switch (edit) {
-                  case Put put -> Stream.of(put.expiration);
-                  case Expire change -> Stream.of(change.expiration);
-                  case Delete unused -> Stream.empty();
-                });
-    Optional<Expiration> headerExpiration =
-        header
-            .filter(edit ->
-                edit.isSet || edit.expiration.isExplicit() || edit.replacedExpiration.isPresent())
-            .map(HeaderEdit::expiration);
-    return Stream.concat(recordExpirations, headerExpiration.stream())
-        .max(Comparator.naturalOrder());
+    List<Expiration> expirations = new ArrayList<>(named.size() + 1);
+    for (Optional<Edit> edit : named) {
+      switch (edit.orElse(null)) {
+        case Put put -> expirations.add(put.expiration);
+        case Expire change -> expirations.add(change.expiration);
+        case Delete unused -> {}
+        case null -> {}
+      }
+    }
+    header
+        .filter(edit ->
+            edit.isSet || edit.expiration.isExplicit() || edit.replacedExpiration.isPresent())
+        .ifPresent(edit -> expirations.add(edit.expiration));
+    return expirations.isEmpty() ? Optional.empty() : Optional.of(Collections.max(expirations));
   }
 }

@@ -48,6 +48,9 @@ public record KeySelection(
 
   /** Returns the records that are selected by name: the single one, and then the fields. */
   public List<RecordKey> named() {
+    if (fields.isEmpty()) {
+      return List.of(single());
+    }
     List<RecordKey> named = new ArrayList<>(1 + fields.size());
     named.add(single());
     fields.forEach(field -> named.add(key.field(field)));

@@ -53,14 +53,15 @@ public record KeySnapshot(
       liveNamed.add(
           field.filter(record -> header.isFieldLive(record.expiration(), laterUnixMillis)));
     }
+    List<MapEntry> liveLeading = new ArrayList<>(leading);
+    liveLeading.removeIf(
+        entry -> !header.isFieldLive(entry.record().expiration(), laterUnixMillis));
     boolean isHeaderGone = header.hasExpired(laterUnixMillis) && header.rangeVersion().isNone();
     return new KeySnapshot(
         laterUnixMillis,
         isHeaderGone ? MapHeader.NONE : header,
         liveNamed,
-        leading.stream()
-            .filter(entry -> header.isFieldLive(entry.record().expiration(), laterUnixMillis))
-            .toList(),
+        liveLeading,
         isWholeMap);
   }
 

@@ -1,5 +1,6 @@
 package network.wcn.domain.replication;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -110,14 +111,10 @@ public record KeyView(
 
   /** Returns the records that are live at the view's second; see {@link KeySnapshot#at}. */
   public KeySnapshot snapshot(long unixSeconds) {
+    List<Optional<LiveRecord>> live = new ArrayList<>(named.size());
+    named.forEach(stored -> live.add(stored.flatMap(record -> LiveRecord.of(record, unixSeconds))));
     return new KeySnapshot(
-        unixSeconds * 1_000,
-        MapHeader.of(header),
-        named.stream()
-            .map(stored -> stored.flatMap(record -> LiveRecord.of(record, unixSeconds)))
-            .toList(),
-        leading,
-        end == End.END_OF_MAP);
+        unixSeconds * 1_000, MapHeader.of(header), live, leading, end == End.END_OF_MAP);
   }
 
   /** Returns the approximate size of a response with this view, without its fixed overhead. */

@@ -1,6 +1,7 @@
 package network.wcn.domain.replication;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import network.wcn.domain.record.RecordVersion;
 
@@ -36,8 +37,13 @@ public record LogStatus(RecordVersion accepted, RecordVersion promised, Holds ho
    * nothing undecided or uncommitted.
    */
   public static boolean areSettled(Collection<LogStatus> statuses) {
-    return statuses.stream().distinct().count() == 1
-        && statuses.stream().allMatch(each -> each.holds == Holds.ALL && !each.hasOpenBallot());
+    if (statuses.isEmpty()) {
+      return false;
+    }
+    LogStatus first = statuses.iterator().next();
+    return Collections.frequency(statuses, first) == statuses.size()
+        && first.holds == Holds.ALL
+        && !first.hasOpenBallot();
   }
 
   /** Returns the highest ballot that any of these replicas has seen. */

@@ -42,8 +42,10 @@ public record RowKey(RowTable table, byte[] content) {
     return new RowKey(isSingle ? RowTable.RECORDS : RowTable.FIELDS, content);
   }
 
+  /** Returns the shard, whose index is the first two bytes of the key. */
   public ShardId shard() {
-    return ShardId.owning(ByteBuffer.wrap(content).getLong());
+    return new ShardId(
+        (Byte.toUnsignedInt(content[0]) << Byte.SIZE) | Byte.toUnsignedInt(content[1]));
   }
 
   public RecordKey decode() {

@@ -150,7 +150,10 @@ public record KeyLog(
    * large to keep. It has the odd ballot after {@code ballot}, which no proposer uses.
    */
   public Optional<StoredRecord> stateWithoutWrites(RecordVersion ballot) {
-    long bytes = writes.values().stream().mapToLong(write -> write.payload().size()).sum();
+    long bytes = 0;
+    for (StoredRecord write : writes.values()) {
+      bytes += write.payload().size();
+    }
     return writes.size() <= MAX_KEPT_WRITES && bytes <= MAX_KEPT_BYTES
         ? Optional.empty()
         : Optional.of(withoutWrites().stateAt(new RecordVersion(ballot.micros() + 1)));
@@ -200,11 +203,11 @@ public record KeyLog(
 
   /** Returns the log after {@code request} was applied. */
   KeyLog afterWrites(Operation.UpdateKey request, Map<RecordKey, StoredRecord> newWrites) {
-    RecordVersion written =
-        newWrites.values().stream()
-            .map(write -> write.header().version())
-            .max(Comparator.naturalOrder())
-            .orElseThrow();
+    RecordVersion written = RecordVersion.NONE;
+    for (StoredRecord write : newWrites.values()) {
+      RecordVersion version = write.header().version();
+      written = version.isAfter(written) ? version : written;
+    }
     return new KeyLog(
             newWrites,
             request.id().time(),

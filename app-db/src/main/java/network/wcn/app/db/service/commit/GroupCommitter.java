@@ -392,14 +392,13 @@ public final class GroupCommitter implements AutoCloseable {
         level == DiskBudget.Level.ALL_WRITES
             ? requested
             : new DiskAdmission(level, stored).admit(requested);
+    List<Merge> merges = new ArrayList<>(result.incoming().size());
     result
         .incoming()
-        .forEach((key, incoming) ->
-            decided.put(key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming))));
-    List<Merge> merges =
-        result.incoming().entrySet().stream()
-            .map(each -> new Merge(each.getKey(), each.getValue()))
-            .toList();
+        .forEach((key, incoming) -> {
+          decided.put(key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming)));
+          merges.add(new Merge(key, incoming));
+        });
     return pending.resolvedTo(
         merges,
         failure ->
