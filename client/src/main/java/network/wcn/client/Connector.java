@@ -50,8 +50,7 @@ final class Connector implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
 
   /**
-   * The first two distinct views received. That is enough to detect a false view, because they
-   * cannot both equal the one that most bootstrap nodes report.
+   * The first two distinct views received. It only matters whether any view differs from the majority's, and of two distinct views at least one does.
    */
   private final Set<ContractView> firstViews = ConcurrentHashMap.newKeySet();
 
@@ -102,7 +101,7 @@ final class Connector implements AutoCloseable {
     verified.bootstrap(known, addressesOf(known));
     dispatcher.start();
     direct.ifPresent(DirectCalls::start);
-    connectDespiteFalseView(bootstrap, known);
+    connectExcludingFalseViewSources(bootstrap, known);
   }
 
   private List<InetAddress> addressesOf(List<ClientNode> nodes) {
@@ -127,7 +126,7 @@ final class Connector implements AutoCloseable {
    * different view, this method starts over without that node, regardless of what the node reports
    * by then.
    */
-  private void connectDespiteFalseView(List<ClientNode> bootstrap, List<ClientNode> voters) {
+  private void connectExcludingFalseViewSources(List<ClientNode> bootstrap, List<ClientNode> resolvedBootstrapNodes) {
     List<ClientNode> trusted = new ArrayList<>(bootstrap);
     while (true) {
       try {
@@ -135,8 +134,8 @@ final class Connector implements AutoCloseable {
         return;
       } catch (OperationException failure) {
         follower.ifPresent(ViewFollower::close);
-        trusted.remove(findFalseViewSource(voters).orElseThrow(() -> failure));
-        if (2 * trusted.stream().filter(voters::contains).count() <= voters.size()) {
+        trusted.remove(findFalseViewSource(resolvedBootstrapNodes).orElseThrow(() -> failure));
+        if (2 * trusted.stream().filter(resolvedBootstrapNodes::contains).count() <= resolvedBootstrapNodes.size()) {
           throw failure;
         }
         firstSelection = new CompletableFuture<>();
@@ -145,12 +144,12 @@ final class Connector implements AutoCloseable {
     }
   }
 
-  private Optional<ClientNode> findFalseViewSource(List<ClientNode> voters) {
+  private Optional<ClientNode> findFalseViewSource(List<ClientNode> resolvedBootstrapNodes) {
     Deadline deadline = Deadline.after(ticker, settings.connectTimeout());
     ViewPoll poll = new ViewPoll(transport, settings.linkSettings(), ticker);
     return follower
         .flatMap(ViewFollower::firstViewSource)
-        .filter(unused -> poll.contradicts(firstViews, voters, deadline));
+        .filter(unused -> poll.contradicts(firstViews, resolvedBootstrapNodes, deadline));
   }
 
   private void connectThrough(List<ClientNode> bootstrap) {

@@ -8,12 +8,12 @@ import java.util.Optional;
  * <p>As the disk fills up, backups stop first, then writes of values, and deletes last. The space
  * that compactions need is set aside beforehand, because only they free deleted values.
  *
- * @param roomBytes free space, after everything that the engine still has to flush
+ * @param freeAfterFlushBytes free space, after everything that the engine still has to flush
  * @param compactionBytes the temporary space of the engine's largest compaction
- * @param reserveBytes STORAGE_FREE_RESERVE_BYTES; with 0 nothing is set aside
+ * @param reserveBytes the least space that writes of values leave free ({@code STORAGE_FREE_RESERVE_BYTES}); with 0 nothing is set aside
  * @see "docs/operate/disk.md"
  */
-public record DiskBudget(long roomBytes, long compactionBytes, long reserveBytes) {
+public record DiskBudget(long freeAfterFlushBytes, long compactionBytes, long reserveBytes) {
   /** Which writes a database accepts, from most to fewest. {@code DiskAdmission} has the rule. */
   public enum Level {
     ALL_WRITES,
@@ -39,12 +39,11 @@ public record DiskBudget(long roomBytes, long compactionBytes, long reserveBytes
 
   /** Returns how much can be written before values are refused; negative once they are. */
   public long writableBytes() {
-    return roomBytes - keptFreeBytes();
+    return freeAfterFlushBytes - keptFreeBytes();
   }
 
   /**
-   * Returns the space that backups may take; negative if they have to give some back. The margin
-   * lets writes continue meanwhile.
+   * Returns the space that backups may take; negative if they have to give some back. Backups leave an extra half of {@link #keptFreeBytes} free, so that writes can continue while backups are deleted.
    */
   public long spareBytes() {
     return writableBytes() - keptFreeBytes() / 2;
@@ -64,7 +63,7 @@ public record DiskBudget(long roomBytes, long compactionBytes, long reserveBytes
     if (writableBytes() >= -reserveBytes / 2) {
       return Level.DELETES_AND_TTLS;
     }
-    return roomBytes >= reserveBytes / 8 && uncompactedDeleteBytes < reserveBytes / 8
+    return freeAfterFlushBytes >= reserveBytes / 8 && uncompactedDeleteBytes < reserveBytes / 8
         ? Level.DELETES_OF_STORED_VALUES
         : Level.NO_WRITES;
   }

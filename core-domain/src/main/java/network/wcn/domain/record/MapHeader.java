@@ -37,9 +37,8 @@ public record MapHeader(
   private static final int TTL_CHANGE_BYTES = 2 * (EXPIRATION_BYTES + Long.BYTES);
 
   /**
-   * A TTL change of all fields that have no earlier TTL of their own. Several changes may follow
-   * each other before a replica has stored the result of the first, so this also describes the
-   * expirations that fields may still have.
+   * Changes the expiration of a map's fields, except those whose own TTL ends sooner. Several changes may follow
+   * each other before a replica has stored the result of the first, so {@code since} and {@code original} record the state before the first change.
    *
    * @param target the fields' new expiration. It is marked as a default TTL, so that the next
    *     change recognizes these fields
@@ -56,10 +55,12 @@ public record MapHeader(
       }
       Expiration fieldExpiration = field.expiration();
       if (fieldExpiration.isExact()) {
-        return fieldExpiration.unixMillis() == original.unixMillis()
+// Replace an exact TTL if it came from the map, or if it outlasts the new one.
+return fieldExpiration.unixMillis() == original.unixMillis()
             || fieldExpiration.compareTo(target) > 0;
       }
-      boolean followsMapTtl = fieldExpiration.isDefault() || since.isAfter(field.version());
+      // Replace any other TTL, but do not revive a field that had already expired.
+boolean followsMapTtl = fieldExpiration.isDefault() || since.isAfter(field.version());
       return !fieldExpiration.isPast((followsMapTtl ? since : version).unixSeconds());
     }
   }

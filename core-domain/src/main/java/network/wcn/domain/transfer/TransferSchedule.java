@@ -152,8 +152,8 @@ public final class TransferSchedule {
     /** The operator refused. Nodes of the reference always do, unless a migration runs. */
     REFUSED,
     /** The operator's database is being rebuilt too, and may hold a part of the shards. */
-    LACKS_THEM,
-    /** Like {@link #LACKS_THEM}, but a probe has found no record of the shards there. */
+    LACKS_SHARDS,
+    /** Like {@link #LACKS_SHARDS}, but a probe has found no record of the shards there. */
     HAS_NOTHING,
     /** The operator sent records that cannot be stored, and would do so again. */
     UNUSABLE;
@@ -161,7 +161,7 @@ public final class TransferSchedule {
     /** Classifies the refusal of a request for shards. */
     public static FailureKind of(Refusal refusal) {
       if (refusal.kind() == Refusal.Kind.REFILLING) {
-        return LACKS_THEM;
+        return LACKS_SHARDS;
       }
       return refusal.code() == Refusal.Code.KEYSPACE_VERSION_MISMATCH ? REFUSED : FAILED;
     }
@@ -315,7 +315,7 @@ public final class TransferSchedule {
               .takeWhile(slot -> slot != failedSlot)
               .forEach(slot -> source(slot).clearFailures());
           // A database of an early release refuses even a partial copy.
-          boolean refusesPartialCopy = running.isPartial && failureKind == FailureKind.LACKS_THEM;
+          boolean refusesPartialCopy = running.isPartial && failureKind == FailureKind.LACKS_SHARDS;
           source(failedSlot)
               .copyFailed(reason, refusesPartialCopy ? FailureKind.FAILED : failureKind, nowNanos);
           if (failureKind == FailureKind.UNUSABLE) {

@@ -162,7 +162,7 @@ final class TransferSource {
 
   /** Returns whether the operator's database has reported that it has lost data too. */
   boolean hasLostItsData() {
-    return latestFailure.equals(Optional.of(FailureKind.LACKS_THEM)) || isLostAndEmpty();
+    return latestFailure.equals(Optional.of(FailureKind.LACKS_SHARDS)) || isLostAndEmpty();
   }
 
   /** Returns whether the operator has lost data, and has no record left. */

@@ -52,7 +52,7 @@ class OperatorShardsTest {
     ofRestored.probeFailed(
         ofRestored.nextProbes(0).getFirst(),
         "refilling",
-        TransferSchedule.FailureKind.LACKS_THEM,
+        TransferSchedule.FailureKind.LACKS_SHARDS,
         0);
 
     assertEquals(new ReplicaEvent.NetworkProbed(true), besideComplete.getLast());

@@ -91,7 +91,7 @@ class TransferScheduleTest {
       List<Integer> asked) {
     for (int source : attempt.sources()) {
       asked.add(source);
-      boolean sendsPart = attempt.isPartial() && misses.get(source) == FailureKind.LACKS_THEM;
+      boolean sendsPart = attempt.isPartial() && misses.get(source) == FailureKind.LACKS_SHARDS;
       if (sendsPart) {
         parts.add(source);
       } else if (misses.containsKey(source)) {
@@ -222,7 +222,7 @@ class TransferScheduleTest {
   @Test
   void whoLostTheirDataTogetherReadEachOther() {
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
-    run(schedule, 3, Map.of(1, FailureKind.LACKS_THEM, 2, FailureKind.LACKS_THEM));
+    run(schedule, 3, Map.of(1, FailureKind.LACKS_SHARDS, 2, FailureKind.LACKS_SHARDS));
 
     assertTrue(schedule.isComplete());
     assertEquals(List.of(1, 1, 2, 2), parts.stream().sorted().toList());
@@ -233,13 +233,13 @@ class TransferScheduleTest {
     Map<Integer, FailureKind> nobodyHasAnything =
         Map.of(
             1,
-            FailureKind.LACKS_THEM,
+            FailureKind.LACKS_SHARDS,
             2,
-            FailureKind.LACKS_THEM,
+            FailureKind.LACKS_SHARDS,
             3,
             FailureKind.FAILED,
             4,
-            FailureKind.LACKS_THEM);
+            FailureKind.LACKS_SHARDS);
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
 
     runForADay(schedule, nobodyHasAnything);
@@ -285,7 +285,7 @@ class TransferScheduleTest {
     run(
         schedule,
         60,
-        Map.of(1, FailureKind.LACKS_THEM, 2, FailureKind.LACKS_THEM, 5, FailureKind.FAILED));
+        Map.of(1, FailureKind.LACKS_SHARDS, 2, FailureKind.LACKS_SHARDS, 5, FailureKind.FAILED));
 
     assertEquals(Set.of(5), schedule.awaitedSlots());
   }
@@ -297,7 +297,7 @@ class TransferScheduleTest {
     for (; now < 600 * SECOND; now += SECOND) {
       for (Attempt attempt : schedule.next(now)) {
         schedule.copyFailed(
-            attempt.id(), attempt.sources().getFirst(), "refilling", FailureKind.LACKS_THEM, now);
+            attempt.id(), attempt.sources().getFirst(), "refilling", FailureKind.LACKS_SHARDS, now);
       }
     }
 

@@ -64,7 +64,7 @@ class TransferTaskTest {
     keepsMissing(1, FailureKind.REFUSED);
     assertFalse(task(REFILL).isBlocked());
 
-    keepsMissing(2, FailureKind.LACKS_THEM);
+    keepsMissing(2, FailureKind.LACKS_SHARDS);
 
     assertTrue(task(REFILL).isBlocked());
     assertFalse(task(FROM_MAJORITY).isBlocked());
@@ -81,8 +81,8 @@ class TransferTaskTest {
 
   @Test
   void lostDatabasesAndRefusalsOfEmptyOnesBlockNothing() {
-    keepsMissing(1, FailureKind.LACKS_THEM);
-    keepsMissing(2, FailureKind.LACKS_THEM);
+    keepsMissing(1, FailureKind.LACKS_SHARDS);
+    keepsMissing(2, FailureKind.LACKS_SHARDS);
     sources.get(3).onProbeResult(TransferSource.State.EMPTY);
     keepsMissing(3, FailureKind.REFUSED);
 

@@ -113,7 +113,7 @@ final class MoveCommand implements Callable<Integer> {
               .findByAccount(moved.account().id())
               .orElseThrow(() ->
                   new CommandException(moved.host() + " has been removed; run wcn network pull"));
-      plan = plan.withChanged(machine, moved.site(), machine.keys());
+      plan = plan.withSiteAndKeys(machine, moved.site(), machine.keys());
     }
     return plan;
   }
@@ -129,7 +129,7 @@ final class MoveCommand implements Callable<Integer> {
               .orElseGet(() -> before.machine(move.getKey()));
       machine.requireNotJoiningOrLeaving();
       if (!machine.site().dialled().equals(site.dialled()) || !machine.host().equals(site.host())) {
-        plan = plan.withChanged(machine, site, keys.apply(machine.keys()));
+        plan = plan.withSiteAndKeys(machine, site, keys.apply(machine.keys()));
       }
     }
     NetworkPlan result = plan;

@@ -80,7 +80,7 @@ final class RotateCommand implements Callable<Integer> {
       throw new CommandException(
           "nothing was changed: all other machines have to be ready. " + problems.getFirst());
     }
-    return plan.withChanged(old, old.site(), old.keys().renewed());
+    return plan.withSiteAndKeys(old, old.site(), old.keys().renewed());
   }
 
   /**

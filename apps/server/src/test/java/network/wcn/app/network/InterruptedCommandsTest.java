@@ -167,7 +167,7 @@ class InterruptedCommandsTest {
     Machine rotated = before.machine("192.0.2.1");
     NetworkPlan network =
         before
-            .withChanged(rotated, rotated.site(), rotated.keys().renewed())
+            .withSiteAndKeys(rotated, rotated.site(), rotated.keys().renewed())
             .withNewMachine(HostSpec.parse("192.0.2.4"), 3000, Machine.Stage.ADDING)
             .withClient("shop", Client.of(SecretKey.random()))
             .withOwner(Machine.Account.random());
@@ -182,7 +182,7 @@ class InterruptedCommandsTest {
     NetworkPlan before = new NetworkDirectory(outdated).read();
     Machine machine = before.machines().getFirst();
 
-    assertRepeatable(outdated, before.withChanged(machine, Site.of("192.0.2.1"), machine.keys()));
+    assertRepeatable(outdated, before.withSiteAndKeys(machine, Site.of("192.0.2.1"), machine.keys()));
   }
 
   private void assertRepeatable(Path outdated, NetworkPlan network) throws IOException {

@@ -108,7 +108,7 @@ class TwoAdministratorsIT {
     NetworkDirectory directory = new NetworkDirectory(second);
     NetworkPlan outdated = directory.read();
     for (Machine machine : outdated.machines()) {
-      outdated = outdated.withChanged(machine, machine.site(), machine.keys().renewed());
+      outdated = outdated.withSiteAndKeys(machine, machine.site(), machine.keys().renewed());
     }
     directory.save(outdated.withFinished(Machine.Stage.REPLACING));
 

@@ -113,7 +113,7 @@ abstract sealed class Proposer extends Coordination
   private int pauseCount;
 
   /** Whether the current ballot is the first one, or follows a pause. */
-  private boolean hasJustPaused = true;
+  private boolean isFirstOrAfterPause = true;
 
   /** Whether a replica may have accepted the client's request, so that a failure is ambiguous. */
   private boolean hasProposed;
@@ -159,7 +159,7 @@ abstract sealed class Proposer extends Coordination
   /** Returns an accept request that proposes the acceptor's log again, unchanged. */
   abstract ReplicaRequest acceptUnchanged(Optional<StoredRecord> accepted);
 
-  /** Returns the current ballot, before any rounding that the log requires. */
+  /** Returns the current ballot. A subclass may round it as its log requires. */
   RecordVersion ballot() {
     return ballot;
   }
@@ -386,17 +386,17 @@ abstract sealed class Proposer extends Coordination
   }
 
   /**
-   * Retries with a higher ballot. If the ballot was merely stale, the retry is immediate. Otherwise
+   * Retries with a higher ballot. If the first prepare, or the first after a pause, was outbid, our ballot was probably just too old, and the retry is immediate. Otherwise
    * a competing proposer gets time to finish. Ballots are timestamps, so the pause is added to the
    * new ballot.
    */
   private void retryAbove(RecordVersion higher) {
-    boolean wasBallotStale = hasJustPaused && state instanceof Preparing;
+    boolean wasBallotStale = isFirstOrAfterPause && state instanceof Preparing;
     retryAbove(higher, wasBallotStale ? Duration.ZERO : nextPause());
   }
 
   private void retryAbove(RecordVersion higher, Duration pause) {
-    hasJustPaused = pause.isPositive();
+    isFirstOrAfterPause = pause.isPositive();
     ballot = new RecordVersion(higher.micros() + 1 + pause.toNanos() / 1_000);
     if (pause.isZero()) {
       prepare();

@@ -221,7 +221,7 @@ final class SimulatedMigrations {
           if (refusal.isPresent()) {
             TransferSchedule.FailureKind failureKind =
                 TransferSchedule.FailureKind.of(refusal.get());
-            if (failureKind == TransferSchedule.FailureKind.LACKS_THEM
+            if (failureKind == TransferSchedule.FailureKind.LACKS_SHARDS
                 && export(probe.source(), probe.shards()).isEmpty()) {
               failureKind = TransferSchedule.FailureKind.HAS_NOTHING;
             }

@@ -188,8 +188,7 @@ public final class SimulatedNode {
   }
 
   /**
-   * Returns the operator whose nodes this node calls to reach the replica in slot {@code replica},
-   * if any.
+   * Returns the real owner of the nodes that slot {@code replica} lists, since an operator may list another's nodes. Empty if none is usable.
    */
   public OptionalInt nodeOwnerOf(int replica) {
     boolean hasUsableNodes =
@@ -411,7 +410,7 @@ public final class SimulatedNode {
             .admission()
             .checkQuota(SimulatedChain.CLIENT, request.operation())
             .follow(
-                (read, whenRead) -> coordinate(read, /* hasWaited= */ false, whenRead),
+                (read, whenRead) -> coordinate(read, /* wasQueued= */ false, whenRead),
                 _ -> {
                   if (replicaSlot == slot) {
                     askDatabase(request, checked);
@@ -455,8 +454,8 @@ public final class SimulatedNode {
   }
 
   /** Coordinates an operation. {@code answer} is never called if this node crashes meanwhile. */
-  public void coordinate(Operation operation, boolean hasWaited, Consumer<StorageResponse> answer) {
-    CoordinationContext context = context(operation).withOverload(hasWaited);
+  public void coordinate(Operation operation, boolean wasQueued, Consumer<StorageResponse> answer) {
+    CoordinationContext context = context(operation).withOverload(wasQueued);
     coordinate(operation, world.readsAskAll() ? context.forRepair() : context, answer);
   }
 

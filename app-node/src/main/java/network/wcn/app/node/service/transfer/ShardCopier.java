@@ -1,7 +1,7 @@
 package network.wcn.app.node.service.transfer;
 
 import static network.wcn.domain.transfer.TransferSchedule.FailureKind.FAILED;
-import static network.wcn.domain.transfer.TransferSchedule.FailureKind.LACKS_THEM;
+import static network.wcn.domain.transfer.TransferSchedule.FailureKind.LACKS_SHARDS;
 import static network.wcn.domain.transfer.TransferSchedule.FailureKind.UNUSABLE;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -116,7 +116,7 @@ final class ShardCopier implements AutoCloseable {
       return holdsAny;
     } catch (MissedException e) {
       boolean hasNothing =
-          e.miss().kind() == LACKS_THEM
+          e.miss().kind() == LACKS_SHARDS
               && !new ShardReader(
                       node, keyspaceVersion, ShardReader.Scope.INCOMPLETE, timeouts, ticker)
                   .holdsAny(shards);
@@ -186,7 +186,7 @@ final class ShardCopier implements AutoCloseable {
       try {
         isStored &= runPass(copy, pass, linkOf(pass), shards, keyspaceVersion);
       } catch (MissedException e) {
-        if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_THEM)) {
+        if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_SHARDS)) {
           return failureOf(pass, e.miss());
         }
         warnOfMissingSweep();

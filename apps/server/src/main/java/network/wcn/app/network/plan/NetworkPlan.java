@@ -167,7 +167,7 @@ public record NetworkPlan(
    * @throws IllegalArgumentException if the new machine conflicts with another one
    */
   public NetworkPlan withReplaced(Machine lost, String host) {
-    return withChanged(
+    return withSiteAndKeys(
             lost, host.equals(lost.host()) ? lost.site() : Site.of(host), lost.keys().renewed())
         .requireNoConflict(host);
   }
@@ -176,7 +176,7 @@ public record NetworkPlan(
    * Returns the plan in which a machine has a new site or new keys, and is marked as being
    * replaced.
    */
-  public NetworkPlan withChanged(Machine old, Site site, Keys keys) {
+  public NetworkPlan withSiteAndKeys(Machine old, Site site, Keys keys) {
     Machine next =
         new Machine(
             site,

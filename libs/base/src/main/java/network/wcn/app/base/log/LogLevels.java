@@ -29,7 +29,7 @@ public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targe
   /** The value of that property for commands, which print warnings instead of a log. */
   private static final String CLI_MODE = "command";
 
-  /** The transport warns of the machine's tuning, which matters only to servers. */
+  /** The levels in CLI mode. QUIC warnings are hidden, because they concern OS tuning that only servers need. */
   static final String COMMAND_LEVELS = "off,network.wcn=warn,network.wcn.adapter.quic=error";
 
   /**
@@ -69,7 +69,7 @@ public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targe
                 .orElseGet(() -> System.getProperty(DEFAULT_LEVEL_PROPERTY, "info")));
   }
 
-  /** Turns the mode of commands on or off, unless the system property names a level. */
+  /** Turns CLI mode on or off, unless the system property names a level. */
   static void setCliMode(boolean isOn) {
     if (isOn) {
       System.getProperties().putIfAbsent(DEFAULT_LEVEL_PROPERTY, CLI_MODE);
