@@ -18,7 +18,7 @@ import network.wcn.wire.stored.RowKey;
 
 /**
  * Feeds a store's writes and exports to its {@link HighestVersions}. It starts no scan of its own:
- * a database exports all shards soon after its start, to count their usage. Thread-safe.
+ * a database exports all shards as soon as a node uses it, to count their usage. Thread-safe.
  */
 final class VersionBounds {
   @GuardedBy("this")
@@ -40,7 +40,7 @@ final class VersionBounds {
       newest.set(i, versions.supersedesAll(keys.get(i).shard(), merges.get(i).incoming().header()));
     }
     for (int i = 0; i < merges.size(); i++) {
-      versions.onWrite(keys.get(i).shard(), merges.get(i).incoming().header().version());
+      versions.onRecord(keys.get(i).shard(), merges.get(i).incoming().header().version());
     }
     return newest;
   }
@@ -49,20 +49,26 @@ final class VersionBounds {
    * Wraps an export of all of {@code range}, to learn the bounds of its shards if it is read to the
    * end.
    */
-  ExportCursor observe(ExportCursor export, PositionRange range) {
+  synchronized ExportCursor observe(ExportCursor export, PositionRange range) {
     ShardSet.Range shards =
         new ShardSet.Range(ShardId.owning(range.first()), ShardId.owning(range.last()));
-    return PositionRange.of(shards).equals(range) ? new ObservedExport(export, shards) : export;
+    return PositionRange.of(shards).equals(range) && versions.needsScan(shards)
+        ? new ObservedExport(export, shards)
+        : export;
   }
 
-  private synchronized void onScan(ShardSet.Range shards, RecordVersion highest) {
-    versions.onScan(shards, highest);
+  private synchronized void onRecord(ExportedRecord found) {
+    versions.onRecord(ShardId.of(found.key().key()), found.record().header().version());
+  }
+
+  private synchronized void onScanned(ShardSet.Range shards) {
+    versions.onScanned(shards);
   }
 
   private final class ObservedExport implements ExportCursor {
     private final ExportCursor export;
     private final ShardSet.Range shards;
-    private RecordVersion highest = RecordVersion.NONE;
+
     private boolean hasFailed;
 
     ObservedExport(ExportCursor export, ShardSet.Range shards) {
@@ -80,10 +86,9 @@ final class VersionBounds {
         throw fault;
       }
       if (next.isPresent()) {
-        RecordVersion version = next.get().record().header().version();
-        highest = version.isAfter(highest) ? version : highest;
+        onRecord(next.get());
       } else if (!hasFailed) {
-        onScan(shards, highest);
+        onScanned(shards);
       }
       return next;
     }

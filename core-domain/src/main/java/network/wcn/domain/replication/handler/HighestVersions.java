@@ -17,27 +17,27 @@ import network.wcn.domain.record.RecordVersion;
  * versions.
  *
  * <p>Nothing is saved, so a restart, a restore or a downgrade cannot leave a wrong bound. A version
- * from the future only makes the bound useless until that time. Not thread-safe.
+ * from the future only makes its shard's bound useless until that time. Not thread-safe.
  */
 public final class HighestVersions {
   private final long[] microsByShard = new long[ShardId.COUNT];
   private final BitSet scanned = new BitSet(ShardId.COUNT);
 
-  /** Must be called before any record is stored, whatever its source. */
-  public void onWrite(ShardId shard, RecordVersion version) {
+  /** Must be called for each record before it is stored, and for each record that a scan finds. */
+  public void onRecord(ShardId shard, RecordVersion version) {
     if (Long.compareUnsigned(version.micros(), microsByShard[shard.index()]) > 0) {
       microsByShard[shard.index()] = version.micros();
     }
   }
 
-  /** Reports that a scan has seen all records of {@code shards}, and none above {@code highest}. */
-  public void onScan(ShardSet.Range shards, RecordVersion highest) {
-    for (int index = scanned.nextClearBit(shards.first().index());
-        index <= shards.last().index();
-        index = scanned.nextClearBit(index)) {
-      onWrite(new ShardId(index), highest);
-      scanned.set(index);
-    }
+  /** Reports that a scan has passed all records of {@code shards} to {@link #onRecord}. */
+  public void onScanned(ShardSet.Range shards) {
+    scanned.set(shards.first().index(), shards.last().index() + 1);
+  }
+
+  /** Returns whether any of {@code shards} has no bound yet. */
+  public boolean needsScan(ShardSet.Range shards) {
+    return scanned.nextClearBit(shards.first().index()) <= shards.last().index();
   }
 
   /** Returns a version that no record of {@code shard} exceeds, if one is known. */
