@@ -32,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A function may be called several times: on a guess, before all that it needs has been read,
- * and after each conflict. Only its last call counts, so it must be fast and free of side effects,
- * and must not keep the draft. If it throws, nothing is changed. One that uses too much of the key
- * fails with {@link KeyTooLargeException}.
+ * and after each conflict. Each call may run on the caller's thread or on another one. Only its
+ * last call counts, so it must be fast and free of side effects, and must not keep the draft. If it
+ * throws, nothing is changed. One that uses too much of the key fails with {@link
+ * KeyTooLargeException}.
  *
  * <p>This needs a network that {@linkplain Records#hasAtomicKeys has atomic keys}.
  *

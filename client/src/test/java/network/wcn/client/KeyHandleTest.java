@@ -1,5 +1,6 @@
 package network.wcn.client;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Gatherers;
@@ -183,5 +186,41 @@ class KeyHandleTest {
             });
 
     assertThat(ofMap.isExplicit()).isTrue();
+  }
+
+  @Test
+  void aStartedUpdateWithACorrectGuessRunsOnTheCallersThread() {
+    KeyHandle key = records.key("k");
+    await()
+        .until(() ->
+            key.startUpdate(
+                    draft -> {
+                      long _ = transfer(draft);
+                      return Thread.currentThread();
+                    })
+                .join()
+                .equals(Thread.currentThread()));
+  }
+
+  @Test
+  void startedUpdatesKeepTheirOrderAfterAWrongGuess() {
+    KeyHandle key = records.key("k");
+    key.update(KeyHandleTest::transfer);
+    others.hset("k", "b", "10", DAY);
+
+    List<CompletableFuture<Long>> started =
+        IntStream.range(0, 3).mapToObj(_ -> key.startUpdate(KeyHandleTest::transfer)).toList();
+
+    assertThat(started).map(CompletableFuture::join).containsExactly(11L, 12L, 13L);
+  }
+
+  @Test
+  void aStartedUpdateReportsItsFailureThroughTheFuture() {
+    client.close();
+
+    CompletableFuture<Long> started = records.key("k").startUpdate(KeyHandleTest::transfer);
+
+    assertThat(assertThrows(CompletionException.class, started::join))
+        .hasCauseInstanceOf(OperationException.class);
   }
 }

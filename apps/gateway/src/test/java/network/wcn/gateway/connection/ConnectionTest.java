@@ -1,6 +1,7 @@
 package network.wcn.gateway.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -116,6 +117,21 @@ class ConnectionTest {
 
     assertThat(received().replace("\r\n", " ")).startsWith("+OK $1 1 +OK $1 2 +OK $-1 -WRONGTYPE");
     assertThat(started).isEmpty();
+  }
+
+  @Test
+  void locksAndCountersNeedNoWorkerOnceTheNetworkIsKnownToHaveAtomicKeys() {
+    serve(open, 16, channel.eventLoop());
+    send("INCR first\r\n");
+    run(0);
+    assertEquals(":1\r\n", received());
+
+    send("SET lock a NX EX 9\r\nINCR count\r\n");
+
+    assertThat(started).isEmpty();
+    await()
+        .until(
+            () -> records.getString("lock").isPresent() && records.getString("count").isPresent());
   }
 
   @Test

@@ -54,10 +54,8 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Step, DraftRun.Ou
 
   @Override
   public CompletableFuture<Optional<DraftRun.Outcome>> tryAtOnce(Step step) {
-    return step.operations.clock().mayBlock()
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : tryGuess(step.operations, List.of(step.function))
-            .thenApply(applied -> applied.map(run -> run.outcomes().getFirst()));
+    return tryGuess(step.operations, List.of(step.function))
+        .thenApply(applied -> applied.map(run -> run.outcomes().getFirst()));
   }
 
   @Override
@@ -137,7 +135,8 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Step, DraftRun.Ou
     DraftRun run = new KeyLoader(operations, key, recent).runOn(guess.get(), functions);
     // Replicas verify a guess only as the condition of a write, so an update that changes nothing
     // must read the key.
-    if (run.missing().isPresent() || !run.draft().isChanged()) {
+    // So must one whose version would have to wait for the time of the nodes.
+    if (run.missing().isPresent() || !run.draft().isChanged() || operations.clock().mayBlock()) {
       previouslyNeeded = run.missing().orElseGet(run.draft()::used);
       return CompletableFuture.completedFuture(Optional.empty());
     }

@@ -193,9 +193,11 @@ public final class NamespaceOperations {
   /** Runs {@code function} on a draft of a key, and stores its changes atomically. */
   public CompletableFuture<DraftRun.Outcome> updateKey(
       Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
-    return updates()
-        .submit(
-            new MapKey(namespace, key), new KeyRounds.Step(withMajorityReads(), wanted, function));
+    KeyRounds.Step step = new KeyRounds.Step(withMajorityReads(), wanted, function);
+    return runner
+        .updates()
+        .map(queues -> queues.submit(new MapKey(namespace, key), step))
+        .orElseGet(() -> CompletableFuture.failedFuture(OperationSender.notVerifiable()));
   }
 
   /** Runs {@code function} on a snapshot of a key; blocks. */
