@@ -23,6 +23,9 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * StorageCodec} if sender and receiver are in one process. The receiver gets an equal message
  * either way, and applies the same checks.
  *
+ * <p>The one difference is that record headers in metadata keep the milliseconds of their
+ * expirations, which comparisons ignore.
+ *
  * <p>Some messages are always encoded:
  *
  * <ul>

@@ -60,4 +60,24 @@ class PostcardWriterTest {
     assertThrows(IllegalArgumentException.class, () -> hexOf(out -> out.u16(-1)));
     assertThrows(IllegalArgumentException.class, () -> hexOf(out -> out.variant(-1)));
   }
+
+  @Test
+  void longAndShortStringsKeepTheirOrderWhenNested() {
+    Bytes first = Bytes.utf8("a".repeat(200));
+    Bytes second = Bytes.utf8("b".repeat(300));
+
+    Bytes encoded =
+        PostcardWriter.encode(out -> {
+          out.fixed(first);
+          out.nested(inner -> {
+            inner.u8(1);
+            inner.fixed(second);
+            inner.fixed(first);
+          });
+          out.u8(2);
+        });
+
+    assertEquals(
+        first.toHex() + "f503" + "01" + second.toHex() + first.toHex() + "02", encoded.toHex());
+  }
 }

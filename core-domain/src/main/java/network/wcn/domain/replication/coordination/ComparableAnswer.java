@@ -96,7 +96,7 @@ record ComparableAnswer(
         header
             .filter(h -> h.isRemembered(nowUnixSeconds))
             .map(h -> h.withoutExpiredPayload(nowUnixSeconds)),
-        // Only the answer has the expiration's detail.
+        // On the wire, only the answer has the expiration's detail.
         answer instanceof Answer.Expires(var expiration)
             ? expiration
             : live.map(RecordHeader::expiration),

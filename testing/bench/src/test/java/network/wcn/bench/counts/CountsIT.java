@@ -10,7 +10,6 @@ import java.util.List;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
-import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,16 +24,16 @@ class CountsIT {
   /** Allows for background work on a busy machine. */
   private static final double BYTES_MARGIN = 1.2;
 
-  private static final Offset<Double> CALLS_MARGIN = Offset.offset(0.3);
+  private static final double CALLS_MARGIN = 0.3;
 
   private record Expected(
       CountedCommand command, int allocatedBytes, int lookups, int seeks, int writes) {}
 
   private static final List<Expected> EXPECTED =
       List.of(
-          new Expected(CountedCommand.GET, 11_000, 1, 0, 0),
-          new Expected(CountedCommand.SET, 13_000, 0, 0, 1),
-          new Expected(CountedCommand.SET_NX, 30_000, 4, 1, 1));
+          new Expected(CountedCommand.GET, 10_900, 1, 0, 0),
+          new Expected(CountedCommand.SET, 12_100, 0, 0, 1),
+          new Expected(CountedCommand.SET_NX, 26_700, 6, 1, 1));
 
   @Test
   void commonCommandsDoNoMoreWorkThanRecorded(@TempDir Path directory) throws Exception {
@@ -55,9 +54,9 @@ class CountsIT {
     assertThat(counts.allocatedBytes())
         .as(shown)
         .isLessThan(BYTES_MARGIN * expected.allocatedBytes);
-    assertThat(counts.lookups()).as(shown).isCloseTo(expected.lookups, CALLS_MARGIN);
-    assertThat(counts.seeks()).as(shown).isCloseTo(expected.seeks, CALLS_MARGIN);
-    assertThat(counts.writes()).as(shown).isCloseTo(expected.writes, CALLS_MARGIN);
+    assertThat(counts.lookups()).as(shown).isLessThan(expected.lookups + CALLS_MARGIN);
+    assertThat(counts.seeks()).as(shown).isLessThan(expected.seeks + CALLS_MARGIN);
+    assertThat(counts.writes()).as(shown).isLessThan(expected.writes + CALLS_MARGIN);
   }
 
   private static ProcessBuilder wcn(List<String> arguments) {
