@@ -102,7 +102,9 @@ class FuzzTest {
 
   /** Public methods that take bytes which nobody has sent. */
   private static final Set<String> NO_DECODERS =
-      Set.of("encode", "of", "seal", "sign", "issue", "bytes", "fixed", "isSafe", "withRun");
+      Set.of(
+          "encode", "of", "seal", "sign", "issue", "bytes", "fixed", "isSafe", "trySkip",
+          "withRun");
 
   /** A decoder as {@code Class.method}, and how it is fuzzed. */
   private record Fuzzed(String decoder, DecoderFuzz fuzz) {}

@@ -29,6 +29,7 @@ final class CountedServer {
   private final ThreadMXBean threads;
 
   /** Attaches to the server. The connection ends with its process. */
+  @SuppressWarnings("BanJNDI") // The address comes from the test's own child process.
   CountedServer(long pid, int metricsPort) throws IOException, AttachNotSupportedException {
     this.pid = pid;
     this.metricsPort = metricsPort;
