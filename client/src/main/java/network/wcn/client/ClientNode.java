@@ -17,7 +17,8 @@ import network.wcn.wire.identity.PeerAddresses;
  * @param operator the node's operator; empty for a configured node
  * @param peer the peer ID against which the node is authenticated
  * @param address the UDP address of the node's primary port. If it is an unresolved host name, the
- *     client follows DNS changes. An observer sees the first address of that name
+ *     client follows DNS changes. An {@link AttemptObserver} is given the first address that the
+ *     name resolves to
  */
 public record ClientNode(Optional<OperatorId> operator, PeerId peer, InetSocketAddress address) {
   /**

@@ -50,7 +50,8 @@ final class Connector implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
 
   /**
-   * The first two distinct views received. It only matters whether any view differs from the majority's, and of two distinct views at least one does.
+   * The first two distinct views received. It only matters whether any view differs from the
+   * majority's, and of two distinct views at least one does.
    */
   private final Set<ContractView> firstViews = ConcurrentHashMap.newKeySet();
 
@@ -126,7 +127,8 @@ final class Connector implements AutoCloseable {
    * different view, this method starts over without that node, regardless of what the node reports
    * by then.
    */
-  private void connectExcludingFalseViewSources(List<ClientNode> bootstrap, List<ClientNode> resolvedBootstrapNodes) {
+  private void connectExcludingFalseViewSources(
+      List<ClientNode> bootstrap, List<ClientNode> resolvedBootstrapNodes) {
     List<ClientNode> trusted = new ArrayList<>(bootstrap);
     while (true) {
       try {
@@ -135,7 +137,8 @@ final class Connector implements AutoCloseable {
       } catch (OperationException failure) {
         follower.ifPresent(ViewFollower::close);
         trusted.remove(findFalseViewSource(resolvedBootstrapNodes).orElseThrow(() -> failure));
-        if (2 * trusted.stream().filter(resolvedBootstrapNodes::contains).count() <= resolvedBootstrapNodes.size()) {
+        if (2 * trusted.stream().filter(resolvedBootstrapNodes::contains).count()
+            <= resolvedBootstrapNodes.size()) {
           throw failure;
         }
         firstSelection = new CompletableFuture<>();
@@ -203,7 +206,8 @@ final class Connector implements AutoCloseable {
     }
     firstSelection.complete(selected);
     if (selected.isWholeNetwork()) {
-      dispatcher.holders().follow(view); // Last, since it may take a second.
+      // Do this last, because computing a new keyspace may take a second.
+      dispatcher.holders().follow(view);
     }
     return selected.trusted();
   }

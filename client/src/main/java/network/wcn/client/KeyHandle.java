@@ -16,7 +16,7 @@ import network.wcn.domain.draft.Wanted;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Atomic reads and updates of everything that has one key: several fields of its map, the map's
+ * Atomic reads and updates of everything stored under one key: several fields of its map, the map's
  * TTL, and its single record. Thread-safe. Methods block and fail as those of {@link RecordHandle}
  * do.
  *
@@ -31,11 +31,11 @@ import org.jspecify.annotations.Nullable;
  * });
  * }</pre>
  *
- * <p>A function may be called several times: on a guess, before all that it needs has been read,
+ * <p>A function may be called several times: on a guess of the key's state, on a partly read key,
  * and after each conflict. Each call may run on the caller's thread or on another one. Only its
  * last call counts, so it must be fast and free of side effects, and must not keep the draft. If it
- * throws, nothing is changed. One that uses too much of the key fails with {@link
- * KeyTooLargeException}.
+ * throws, nothing is changed. A function that uses more of the key than one atomic step can cover
+ * fails with {@link KeyTooLargeException}.
  *
  * <p>This needs a network that {@linkplain Records#hasAtomicKeys has atomic keys}.
  *

@@ -109,7 +109,7 @@ public final class NodeProbe implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("deprecation") // Programs may catch it by its former name.
+  @SuppressWarnings("deprecation") // Programs may still catch the deprecated LinkFault.
   private static LinkException fault(LinkException.Kind kind, String message, Throwable cause) {
     return new network.wcn.port.rpc.LinkFault(kind, message, cause);
   }

@@ -37,7 +37,7 @@ public final class OpenTelemetryTracing {
     client.dispatcher().listeners().setInterceptor(tracing::trace);
   }
 
-  @SuppressWarnings("try") // Scopes are only closed.
+  @SuppressWarnings("try") // The Scope variable exists only to be closed.
   private CompletableFuture<Answer> trace(
       Operation operation, Supplier<CompletableFuture<Answer>> begin) {
     Context caller = Context.current();
@@ -57,7 +57,8 @@ public final class OpenTelemetryTracing {
               try {
                 end(span, error);
               } finally {
-                // Whatever this result starts, such as the rest of a batch, has the same parent.
+                // Restore the caller's context, so that operations which this result starts, such
+                // as the rest of a batch, have the same parent span.
                 try (Scope unusedScope = caller.makeCurrent()) {
                   boolean unusedIsFirst =
                       error == null ? result.complete(answer) : result.completeExceptionally(error);

@@ -23,7 +23,7 @@ public final class OperationFailed extends OperationException {
     super(kind, message, attempts, nodeFailures, refusal);
   }
 
-  /** Lets stack traces show the name to catch. */
+  /** Makes stack traces show {@link OperationException} instead of this deprecated class. */
   @Override
   @SuppressWarnings("OverrideThrowableToString")
   public String toString() {

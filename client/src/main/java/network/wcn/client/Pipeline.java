@@ -31,7 +31,7 @@ import network.wcn.domain.record.RecordKey;
  * Optional<LiveRecord> settings = own.get().or(shared);
  * }</pre>
  *
- * <p>A result throws {@link IllegalStateException} if its read has not run.
+ * <p>The supplier that a read returns throws {@link IllegalStateException} if its read has not run.
  */
 public final class Pipeline {
   private final NamespaceOperations operations;

@@ -41,8 +41,8 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * <p>A compare-and-set that fails with {@link OperationException.Kind#UNKNOWN_OUTCOME} or {@link
  * OperationException.Kind#CLOSED} may still take effect, at most once. After any other kind it
  * never does. An interrupt does not stop the write, so it results in {@code UNKNOWN_OUTCOME}, and
- * the thread's interrupt flag stays set. Unless it was interrupted, this client's next read of the
- * record settles such a write; other clients use {@link #getSettled}.
+ * the thread's interrupt flag stays set. This client's next read of the record completes or cancels
+ * such a write, unless the write was interrupted. Other clients use {@link #getSettled}.
  *
  * @see "docs/use/compare-and-set.md"
  */

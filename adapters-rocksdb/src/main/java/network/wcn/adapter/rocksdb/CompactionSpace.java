@@ -79,7 +79,8 @@ final class CompactionSpace {
     boolean isTight = directory.getUsableSpace() < Math.min(tableBytes, maxJobs * largestBytes);
     int wanted = isTight ? MIN_JOBS : maxJobs;
     if (wanted != jobs) {
-      jobs = wanted; // It takes effect even if RocksDB cannot save its options.
+      // Record the limit first: RocksDB applies it even if saving its options file fails.
+      jobs = wanted;
       database.setDBOptions(MutableDBOptions.builder().setMaxBackgroundJobs(wanted).build());
     }
   }

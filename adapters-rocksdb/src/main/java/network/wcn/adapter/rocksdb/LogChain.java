@@ -90,7 +90,7 @@ final class LogChain {
 
   private void add(ByteBuffer batch, LogPosition batchEnd) {
     if (batch.remaining() < BATCH_HEADER_BYTES) {
-      return; // RocksDB refuses such a record.
+      return; // Too short for a batch, so RocksDB itself refuses this record.
     }
     long sequence = batch.getLong();
     emptyLog.ifPresent(log -> recordLoss(log + " holds no write, but a later log does"));

@@ -18,13 +18,17 @@ import java.util.stream.Stream;
 final class LogFiles {
   private LogFiles() {}
 
-  /** Refuses damaged files; {@code recovery} decides about a damaged write-ahead log. */
+  /**
+   * Throws if the MANIFEST is damaged. For a damaged write-ahead log, {@code recovery} decides
+   * whether to throw.
+   */
   static void check(Path data, RocksSettings.WalRecovery recovery) throws IOException {
     if (!Files.isDirectory(data)) {
       return;
     }
     Path current = data.resolve("CURRENT");
-    if (!Files.notExists(current)) { // If it is inaccessible, reading reports why.
+    // Also true if CURRENT is inaccessible, so that reading it reports the cause.
+    if (!Files.notExists(current)) {
       String named = Files.readString(current, StandardCharsets.ISO_8859_1).strip();
       // RocksDB itself rejects any other name.
       if (named.matches("MANIFEST-[0-9]+") && Files.exists(data.resolve(named))) {

@@ -169,7 +169,8 @@ final class RetentionFilterFactory extends AbstractCompactionFilterFactory<Reten
     RowCodec.putHeader(row, Retention.withoutPayload(header(kind, value)));
     long scratch = state + SCRATCH;
     MemorySegment.copy(row.array(), 0, NativeFilters.MEMORY, JAVA_BYTE, scratch, row.position());
-    NativeFilters.MEMORY.set(JAVA_LONG, newValue, scratch); // RocksDB copies before it calls again
+    // The scratch space can be reused, because RocksDB copies the value before its next call.
+    NativeFilters.MEMORY.set(JAVA_LONG, newValue, scratch);
     NativeFilters.MEMORY.set(JAVA_LONG, newSize, RowCodec.HEADER_BYTES);
     NativeFilters.MEMORY.set(JAVA_BYTE, isNew, (byte) 1);
   }

@@ -50,8 +50,8 @@ final class RocksOptions implements AutoCloseable {
   private static final double METADATA_SHARE = 0.5;
 
   /**
-   * With this value, RocksDB keeps evicting a deleted file's blocks as long as it finds about one
-   * in twenty cached.
+   * How persistently RocksDB evicts a deleted file's blocks from the cache. At this value, it
+   * continues as long as about one in twenty of the blocks that it checks is cached.
    */
   private static final int UNCACHE_AGGRESSIVENESS = 300;
 

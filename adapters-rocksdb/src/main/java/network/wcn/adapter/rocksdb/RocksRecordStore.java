@@ -440,8 +440,8 @@ public final class RocksRecordStore implements CopyableStore {
   }
 
   /**
-   * Upgrades the directory's format only when a row needs the new one. Until then, a directory from
-   * 0.5.0 can be downgraded.
+   * Upgrades the directory's format only when a row needs the new one. Until then, release 0.5.0
+   * can still open a directory that it created.
    */
   private void raiseFormatFor(List<Merge> merges) {
     if (!isFormatRaised

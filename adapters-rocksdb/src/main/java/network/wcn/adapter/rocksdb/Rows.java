@@ -116,7 +116,8 @@ final class Rows implements MergeBatch.Stored<RowKey> {
       return switch (found.exists) {
         case kNotExist -> false;
         case kExistsWithoutValue -> true;
-        // No row is empty. RocksDB reports an empty value if a file's index is not cached.
+        // RocksDB reports an empty value if a file's index is not cached. No real row is empty, so
+        // an empty value means that the read needs the disk.
         case kExistsWithValue -> found.valueLength == 0;
       };
     }
@@ -149,10 +150,10 @@ final class Rows implements MergeBatch.Stored<RowKey> {
       for (PositionRange range : ranges) {
         byte[] first = ByteBuffer.allocate(Long.BYTES).putLong(range.first()).array();
         found.seek(first);
-        found.status(); // The next seek would clear an error.
+        found.status(); // Check for an error now, because the next seek would clear it.
         if (found.isValid() && range.contains(ByteBuffer.wrap(found.key()).getLong())) {
-          // A position is followed by the size of the key's data, which is always below -1
-          // (unsigned). So this bound sorts after every key of the last position.
+          // In a key, the position is followed by a 32-bit size, which is always below 0xffffffff
+          // (-1). So this bound sorts after every key of the last position.
           ByteBuffer end = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
           batch.deleteRange(handle, first, end.putLong(range.last()).putInt(-1).array());
         }

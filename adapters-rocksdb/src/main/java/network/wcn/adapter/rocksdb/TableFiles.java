@@ -27,7 +27,8 @@ final class TableFiles {
   }
 
   void rewriteAll(CompactRangeOptions options) throws RocksDBException {
-    // A running compaction uses an older GC cutoff, and this one would skip its files.
+    // Abort running compactions: they use an older GC cutoff, and the full compaction would skip
+    // the files that they are working on.
     database.abortAllCompactions();
     database.resumeAllCompactions();
     for (RowTable table : RowTable.values()) {

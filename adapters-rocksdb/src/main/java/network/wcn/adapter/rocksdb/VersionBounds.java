@@ -82,7 +82,8 @@ final class VersionBounds {
       try {
         next = export.next();
       } catch (StoreException fault) {
-        hasFailed = true; // The caller may continue after the damaged record.
+        // Remember the gap, because the caller may continue after the damaged record.
+        hasFailed = true;
         throw fault;
       }
       if (next.isPresent()) {

@@ -5,7 +5,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import network.wcn.adapter.quic.library.QuicLibrary;
 
-/** Warns once if QUIC has fallen back to the pure Java implementation unasked. Thread-safe. */
+/**
+ * Warns once if QUIC has fallen back to the pure Java implementation although {@code WCN_TRANSPORT}
+ * did not select it. Thread-safe.
+ */
 final class FallbackNotice {
   private final Consumer<String> warn;
   private final AtomicBoolean hasWarned = new AtomicBoolean();

@@ -106,7 +106,9 @@ public final class ClientRights {
       Map<Namespace, TokenClaims> tokensByNamespace,
       long nowUnixSeconds) {
     if (view.keySpaces().find(namespace).isPresent()) {
-      return false; // The client falls back to a coordinator, whose refusal says why.
+      // The namespace is registered to another network. The client falls back to a coordinator,
+      // whose refusal explains that.
+      return false;
     }
     if (namespace.isVerified()) {
       // A write needs the owner's signature, and the namespace's ID cannot be guessed.

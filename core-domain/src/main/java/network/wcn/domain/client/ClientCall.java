@@ -87,7 +87,7 @@ public final class ClientCall<N> {
   private boolean settled;
   private AttemptFailure lastFailure = new NobodyReachable();
 
-  /** Makes a call to nodes whose round trips are too short to matter. */
+  /** Creates a call that assumes a round-trip time of zero to every node. */
   public ClientCall(RetryPolicy policy, NodeChoice<N> choice, Predicate<N> isOpen, long nowNanos) {
     this(policy, choice, isOpen, unused -> Duration.ZERO, nowNanos);
   }

@@ -32,9 +32,9 @@ public final class HybridLogicalClock {
   private static final int MAX_RECORDS_AHEAD = 100_000;
 
   /**
-   * The increment over a version from the future. A compare-and-set uses the very next version, and
-   * must not tie with a concurrent plain write. Writes to one record are further apart than this,
-   * so wall-clock time still catches up.
+   * The increment over a version from the future. It is more than 1 because a compare-and-set uses
+   * the very next version, and must not tie with a concurrent plain write. It is less than the time
+   * between writes to one record, so wall-clock time still catches up.
    */
   private static final long STEP_MICROS = 10;
 

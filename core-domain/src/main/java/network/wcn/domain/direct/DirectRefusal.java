@@ -20,7 +20,7 @@ public enum DirectRefusal {
   SCOPE(Refusal.internal("DIRECT: only a coordinator reads a map with this scope")),
   EXPIRED_VALUE(Refusal.internal("DIRECT: only a coordinator reads an expired value"));
 
-  @SuppressWarnings("ImmutableEnumChecker") // A record of an enum and an optional string.
+  @SuppressWarnings("ImmutableEnumChecker") // Refusal is deeply immutable.
   private final Refusal refusal;
 
   DirectRefusal(Refusal refusal) {

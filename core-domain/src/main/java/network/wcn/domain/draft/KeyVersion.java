@@ -27,7 +27,10 @@ public record KeyVersion(RecordVersion number, long checksum) {
     return new KeyVersion(version, Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
   }
 
-  /** Sums the fields' versions. Any write changes that sum or the hash of the names. */
+  /**
+   * Sums the fields' versions and the map's expiration. Any write changes that sum or the hash of
+   * the names.
+   */
   private static KeyVersion ofMap(MapDraft map) {
     HashStream64 names = Hashing.xxh3_64().hashStream();
     long sum = map.expiration().unixMillis();

@@ -434,7 +434,10 @@ public final class MapDraft {
                 Optional.of(state.storedExpiration).filter(unused -> state.hasRangeExpiration)));
   }
 
-  /** Returns the expiration that matters in a header: a default one counts only for sets. */
+  /**
+   * Returns the expiration by which headers are compared. A default TTL counts as no TTL, unless
+   * the map is a set.
+   */
   private static long keptExpirationMillis(boolean isSet, Expiration expiration) {
     return (isSet || expiration.isExplicit() ? expiration : Expiration.NEVER).unixMillis();
   }

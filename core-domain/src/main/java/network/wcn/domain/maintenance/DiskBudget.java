@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param freeAfterFlushBytes free space, after everything that the engine still has to flush
  * @param compactionBytes the temporary space of the engine's largest compaction
- * @param reserveBytes the least space that writes of values leave free ({@code STORAGE_FREE_RESERVE_BYTES}); with 0 nothing is set aside
+ * @param reserveBytes the least space that writes of values leave free ({@code
+ *     STORAGE_FREE_RESERVE_BYTES}); with 0 nothing is set aside
  * @see "docs/operate/disk.md"
  */
 public record DiskBudget(long freeAfterFlushBytes, long compactionBytes, long reserveBytes) {
@@ -32,7 +33,10 @@ public record DiskBudget(long freeAfterFlushBytes, long compactionBytes, long re
     }
   }
 
-  /** Returns the free space below which values are refused. Half the reserve is for deletes. */
+  /**
+   * Returns the free space below which writes of values are refused: the space for compactions plus
+   * half the reserve for deletes, but at least the whole reserve. It is 0 without a reserve.
+   */
   public long keptFreeBytes() {
     return reserveBytes == 0 ? 0 : Math.max(reserveBytes, compactionBytes + reserveBytes / 2);
   }
@@ -43,7 +47,9 @@ public record DiskBudget(long freeAfterFlushBytes, long compactionBytes, long re
   }
 
   /**
-   * Returns the space that backups may take; negative if they have to give some back. Backups leave an extra half of {@link #keptFreeBytes} free, so that writes can continue while backups are deleted.
+   * Returns the space that backups may take; negative if they have to give some back. Backups leave
+   * an extra half of {@link #keptFreeBytes} free, so that writes can continue while backups are
+   * deleted.
    */
   public long spareBytes() {
     return writableBytes() - keptFreeBytes() / 2;

@@ -26,9 +26,9 @@ public record NetworkBackupPolicy(Duration interval, int kept, Instant databaseB
   }
 
   /**
-   * Returns a test for the backups to delete, which also matches the remains of failed ones.
-   * Backups that began within half an interval count as one, since several machines may share a
-   * destination.
+   * Returns a predicate that matches the start times of the backups to delete, including failed
+   * backups. Backups that began within half an interval of each other count as one, since several
+   * machines may share a destination.
    */
   public Predicate<Instant> outdated(List<Instant> verified) {
     List<Instant> distinct = new ArrayList<>();

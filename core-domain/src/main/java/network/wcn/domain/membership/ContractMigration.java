@@ -5,7 +5,8 @@ package network.wcn.domain.membership;
  *
  * @param id counts migrations, unsigned 64 bits; 0 before the first
  * @param startedAt seconds since the Unix epoch
- * @param abortedAt seconds since the Unix epoch; nothing ever clears it
+ * @param abortedAt the time of the latest abort, in seconds since the Unix epoch; it is never
+ *     cleared, so it may belong to an earlier migration
  * @param pulling the operators that still copy data; a migration runs while there is one
  */
 public record ContractMigration(long id, long startedAt, long abortedAt, SlotMask pulling) {

@@ -89,7 +89,10 @@ public record KeyspaceSchedule(
     return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());
   }
 
-  /** Converts seconds to nanoseconds, saturating in the year 2262. Valid input goes up to 9999. */
+  /**
+   * Converts Unix seconds to nanoseconds. The result saturates, because a valid time may be as late
+   * as the year 9999, and nanoseconds overflow in 2262.
+   */
   private static long nanosOfSecond(long seconds) {
     return seconds >= Long.MAX_VALUE / 1_000_000_000L ? Long.MAX_VALUE : seconds * 1_000_000_000L;
   }

@@ -10,7 +10,8 @@ import network.wcn.domain.keyspace.Labels;
  *
  * @param id its account
  * @param name a display name; on the chain it may have any length, see {@link #requireWritable()}
- * @param nodes at least one, in the order of the smart contract; node 0 comes first in labels
+ * @param nodes at least one, in the order of the smart contract; metrics identify a node by its
+ *     index here
  * @param clients in the order of the contract; one client may appear more than once
  * @param labels the labels that the operator declares; a keyspace has its own copy
  * @see "docs/internals/contract.md#operator-data"

@@ -67,7 +67,8 @@ public record KeySelection(
   }
 
   /**
-   * Returns the size of the key and the names. A single name may be as large as in a plain read.
+   * Returns the size of the key and the field names, with an overhead for each field. The first
+   * field has none, so that its name may be as large as in a plain read.
    */
   public long sizeBytes() {
     long size = key.key().size() + Math.max(0L, fields.size() - 1) * FIELD_OVERHEAD_BYTES;

@@ -216,7 +216,8 @@ public sealed interface Operation {
    * the same guarantees.
    *
    * @param acknowledgedId the ID of an earlier request that has replaced a version of this record,
-   *     and that the client will not send again; 0 for none
+   *     and that the client will not send again, so that replicas can drop its outcome from their
+   *     log; 0 for none
    */
   record Update(Write write, Condition condition, long id, Turn turn, long acknowledgedId)
       implements CompareAndSet {

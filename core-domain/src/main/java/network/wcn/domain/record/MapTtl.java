@@ -88,7 +88,8 @@ public final class MapTtl {
     if (latest.isExplicit()) {
       return !latest.equals(used);
     }
-    // The separate record expires with the map, and that must not be taken for a removed TTL.
+    // The note with the map's TTL is missing. It expires with the map, so its absence shows a
+    // removed TTL only if the map still had at least a second to live.
     return used.isExplicit() && used.unixMillis() >= nowUnixMillis + 1_000;
   }
 }

@@ -13,7 +13,7 @@ import network.wcn.domain.membership.ClusterView;
  * @param askedNanos when the node asked the database, on a monotonic clock
  */
 public record CaughtUpLease(long keyspaceVersion, boolean isMigrating, long askedNanos) {
-  /** Nodes check in every second. */
+  /** How long a lease is valid. A node renews it with each check-in, once a second. */
   private static final Duration LENGTH = Duration.ofSeconds(3);
 
   /** Returns the lease that a reply to a check-in grants, if it grants one. */

@@ -82,8 +82,8 @@ public final class DatabaseGc {
       health = newHealth;
       requestRepair();
     }
-    // A rebuild copies from replicas that may have purged more tombstones, and the loss
-    // invalidates the results of earlier repairs.
+    // Raise the GC horizon, because a rebuild copies from replicas that may have purged more
+    // tombstones. Discard the results of earlier repairs, because the data loss invalidates them.
     if (health == Health.INCOMPLETE) {
       state =
           state

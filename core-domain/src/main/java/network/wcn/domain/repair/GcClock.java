@@ -76,7 +76,8 @@ public record GcClock(long unixSeconds, long jumpSeconds, long waitedSeconds) {
     if (Long.signum(offset) != Long.signum(jumpSeconds)) {
       return new GcClock(trustedSeconds, offset, 0);
     }
-    // A further jump in the same direction has its own wait afterwards.
+    // If the wall clock has jumped further in the same direction, keep waiting for the first jump.
+    // The additional offset starts a new wait afterwards.
     long jump = Math.abs(offset) < Math.abs(jumpSeconds) ? offset : jumpSeconds;
     long waited = waitedSeconds + elapsedSeconds;
     long trustAfterSeconds = isOnlyReplica ? TRUST_ONLY_CLOCK_AFTER_SECONDS : TRUST_AFTER_SECONDS;

@@ -11,7 +11,10 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.ServerReleases;
 
-/** The reply to a {@link RepairRequest}. A request that returns no data gets the status. */
+/**
+ * The reply to a {@link RepairRequest}. A request that asks for no data is answered with the {@link
+ * Status}.
+ */
 public sealed interface RepairReply {
   /**
    * Returns whether the database that gave this reply to {@link RepairRequest.GetStatus} may lack

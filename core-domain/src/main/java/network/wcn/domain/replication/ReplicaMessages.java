@@ -159,7 +159,7 @@ public final class ReplicaMessages {
             && plainHeader.expirationVersion().equals(header.expirationVersion())
             && (plainHeader.kind() == PayloadKind.TOMBSTONE
                 || plainHeader.expiration().equals(header.expiration()));
-    // On the wire, only the operation has the expiration's detail.
+    // Take Expiration.detail() from the plain write, because the header is sent without it.
     return agrees
         ? new StoredRecord(header.withDetail(plainHeader.expiration().detail()), plain.payload())
         : plain;

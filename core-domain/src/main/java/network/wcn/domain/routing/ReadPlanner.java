@@ -18,7 +18,10 @@ public final class ReadPlanner {
    */
   private static final long COLD_REPLICA_NANOS = 30_000_000;
 
-  /** Makes Paxos ballots ask the same majority each time, and never all replicas at once. */
+  /**
+   * Replaces the read counter for Paxos ballots, so that they ask the same majority each time, and
+   * never all replicas at once.
+   */
   private static final int FIXED_TURN = 1;
 
   private ReadPlanner() {}

@@ -156,7 +156,7 @@ public final class MigrationDriver {
         nowUnixNanos < lastCallAt - SECOND_NANOS
             || Math.max(nextStepAt, nextCheckAt) > nowUnixNanos + MAX_BACKOFF_NANOS;
     if (wasClockSetBack) {
-      // Times planned with the old clock are too far away.
+      // Times that were planned before the clock was set back now lie too far in the future.
       nextStepAt = Long.MIN_VALUE;
       nextCheckAt = Long.MIN_VALUE;
       schedule = Optional.empty();
@@ -380,7 +380,9 @@ public final class MigrationDriver {
       nextCheckAt = Math.max(nextCheckAt, nowUnixNanos + SECOND_NANOS);
       if (progress.onLoaded(storedRecord, nowUnixNanos)) {
         state = state.moveTo(MigrationState.LOADING);
-        schedule = Optional.empty(); // Another node may have removed what this one has copied.
+        // Plan the copies again, because another node may have dropped shards that this node has
+        // copied.
+        schedule = Optional.empty();
       }
     }
   }

@@ -53,11 +53,12 @@ enum MigrationState {
 
   private Set<MigrationState> successors() {
     return switch (this) {
-      // The record that was read decides.
+      // Any state may follow, depending on the transfer record that is read.
       case SUSPENDED, LOADING -> Set.of(values());
       // A lease expires or is renewed, or the other node has finished a rebuild.
       case STANDING_BY, CLAIMING -> Set.of(STANDING_BY, CLAIMING, CLEANING, IDLE);
-      // Any node of the operator may be here. If a rebuild begins, one has to take the lease.
+      // A node may be in these states without the lease. If a rebuild begins, one of the operator's
+      // nodes has to take the lease.
       case CLEANING, IDLE ->
           Set.of(STANDING_BY, CLAIMING, CLEANING, WAITING, COPYING, REPORTING, IDLE);
       // A rebuild may last until the given-up shards are due to be dropped.

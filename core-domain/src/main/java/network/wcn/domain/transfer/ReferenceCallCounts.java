@@ -41,7 +41,8 @@ public record ReferenceCallCounts(long total, Map<RpcMethod, Long> writes) {
 
   /** Returns what the counts show, or empty if the database does not count its calls. */
   public Optional<Finding> finding() {
-    // A database that counts has counted at least the call that asked for the counts.
+    // A total of 0 means that calls are not counted, because the request for these counts is itself
+    // a call.
     if (total == 0) {
       return Optional.empty();
     }

@@ -244,7 +244,8 @@ final class TransferState {
                 .orElse(ShardSet.EMPTY)
             : shards.scope().filter(shards::isHeld);
     ShardSet stale = shards.toDrop().filter(shard -> !alreadyCopied.contains(shard));
-    // Without a record of the migration, nothing is dropped after it.
+    // If the migration has ended and there is no transfer record, mark the stage as clean, so that
+    // no shards are dropped.
     boolean isClean = stale.isEmpty() || (!currentStage.isRunning() && record.isEmpty());
     return new TransferRecord(self, now, currentStage, isClean, now, alreadyCopied);
   }

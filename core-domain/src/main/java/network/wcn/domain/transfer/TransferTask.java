@@ -114,7 +114,8 @@ final class TransferTask {
     List<Integer> usable =
         transfer.others().stream().filter(slot -> !unusableSlots.contains(slot)).toList();
     if (usable.size() < transfer.sourcesNeeded() && transfer.purpose() != Purpose.REFILL) {
-      unusableSlots.clear(); // A migration cannot finish without them, so retry them.
+      // Retry the unusable sources, because a migration cannot finish without them.
+      unusableSlots.clear();
       return List.of();
     }
     if (isWorthWaiting(nowNanos)) {
@@ -132,7 +133,8 @@ final class TransferTask {
   /** Returns the replaced operator and then its witnesses; empty while too few are available. */
   private List<Integer> withWitnesses(int replaced, long nowNanos) {
     if (countSources(slot -> !unusableSlots.contains(slot)) < transfer.witnesses()) {
-      unusableSlots.clear(); // A migration cannot finish without them, so retry them.
+      // Retry the unusable sources, because a migration cannot finish without them.
+      unusableSlots.clear();
     }
     List<Integer> asked = new ArrayList<>(List.of(replaced));
     transfer.others().stream()

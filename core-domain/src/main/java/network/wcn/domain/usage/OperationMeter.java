@@ -54,7 +54,8 @@ public final class OperationMeter {
     double share =
         Math.max((double) limit - demandElsewhere, limit * demand / (demand + demandElsewhere));
     int costPerSecond = (int) Math.ceil(share * OPERATION_COST);
-    // A capacity that shrank with the share would turn an earlier burst into a long outage.
+    // The bucket refills at this node's share, but its capacity is the whole limit. If the capacity
+    // shrank with the share, an earlier burst would block requests for a long time.
     return bucket.tryTake(cost, costPerSecond, (long) limit * OPERATION_COST, nowNanos)
         ? Optional.empty()
         : Optional.of(
@@ -73,7 +74,10 @@ public final class OperationMeter {
     }
   }
 
-  /** Measures the demand since the last call. Any request makes it at least 1. */
+  /**
+   * Updates the requests per second, measured since the last call. The rate is rounded up, so it is
+   * at least 1 if there was any request.
+   */
   public void endInterval(long nowNanos) {
     long cost = readCost + writeCost + rejectedCost;
     double seconds = Math.max(1, (nowNanos - intervalStartNanos) / NANOS_PER_SECOND);

@@ -93,7 +93,8 @@ public final class StorageTally {
   /** Returns the totals, which are complete once the scan has ended. */
   public UsageReport report(long nowUnixSeconds) {
     Map<Namespace, NamespaceUsage> usageByNamespace = new LinkedHashMap<>(totals);
-    // A namespace that has just got its quota may delete records whose writes were not counted.
+    // Totals can be negative: a namespace that has just got its quota may delete records whose
+    // writes were not counted.
     usageByNamespace.values().removeIf(usage -> usage.records() <= 0 || usage.bytes() < 0);
     return new UsageReport(
         scope.shards.count(), Math.max(0, nowUnixSeconds - startUnixSeconds), usageByNamespace);

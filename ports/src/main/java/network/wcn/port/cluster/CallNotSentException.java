@@ -1,7 +1,7 @@
 package network.wcn.port.cluster;
 
 /** Thrown when a transaction failed before it was sent, so it can never take effect. */
-@SuppressWarnings("deprecation") // It permits its former name.
+@SuppressWarnings("deprecation") // The permitted subclass CallNotMade is deprecated.
 public sealed class CallNotSentException extends ChainException permits CallNotMade {
   private static final long serialVersionUID = 1L;
 

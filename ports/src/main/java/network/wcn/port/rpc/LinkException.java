@@ -6,7 +6,7 @@ package network.wcn.port.rpc;
  *
  * <p>Carries no stack trace: while a peer is down there is one for each call to it.
  */
-@SuppressWarnings("deprecation") // Permits its former name.
+@SuppressWarnings("deprecation") // The permitted subclass LinkFault is deprecated.
 public sealed class LinkException extends RuntimeException permits LinkFault {
   private static final long serialVersionUID = 1L;
 

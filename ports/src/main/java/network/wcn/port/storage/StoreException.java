@@ -1,7 +1,7 @@
 package network.wcn.port.storage;
 
 /** Thrown when a storage engine fails, with the kind of failure. */
-@SuppressWarnings("deprecation") // It permits its former name.
+@SuppressWarnings("deprecation") // The permitted subclass StoreFault is deprecated.
 public sealed class StoreException extends RuntimeException permits StoreFault {
   private static final long serialVersionUID = 1L;
 

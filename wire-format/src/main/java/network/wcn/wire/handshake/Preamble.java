@@ -27,8 +27,9 @@ public final class Preamble {
   public static final Bytes OFFER = Bytes.utf8("+m1\0");
 
   /**
-   * The offer on {@link Api#COORDINATOR}, of the same size. Clients before release 0.4.0 send
-   * {@link #OFFER} there, and would put their large requests on the shared stream, too.
+   * The offer on {@link Api#COORDINATOR}, which has the same size as {@link #OFFER}. It differs so
+   * that nodes do not accept the {@link #OFFER} of clients before release 0.4.0, which would also
+   * put their large requests on the shared stream.
    */
   private static final Bytes OFFER_TO_COORDINATOR = Bytes.utf8("+c1\0");
 

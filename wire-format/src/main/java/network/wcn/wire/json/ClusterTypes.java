@@ -38,7 +38,9 @@ final class ClusterTypes {
       new JsonRecord<>(
           KeyspaceSpec.class, field("operators", SLOTS), field("replication_strategy", U8));
 
-  /** Omits the minimum number of operators, which is the same in every network. */
+  /**
+   * Omits the minimum number of operators, which always decodes as {@link Keyspace#MIN_OPERATORS}.
+   */
   private static final JsonType<ContractSettings> SETTINGS =
       new JsonRecord<>(
           ContractSettings.class,

@@ -109,7 +109,7 @@ final class JsonRecord<T> implements JsonType<T> {
     }
   }
 
-  @SuppressWarnings("unchecked") // The constructor's caller says which type a component has.
+  @SuppressWarnings("unchecked") // Each Field is trusted to match its component's type.
   private static <V> void writeField(JsonWriter json, JsonType<V> type, Object value) {
     type.write(json, (V) value);
   }

@@ -51,7 +51,8 @@ final class ExpirationDetails {
 
   static Operation read(PostcardReader in, Operation plain) {
     if (plain.namespace().isVerified()) {
-      return plain; // Signatures cover only the expiration's whole seconds.
+      // Ignore the details, because signatures cover only the expiration's whole seconds.
+      return plain;
     }
     return Trailer.EXPIRATION_DETAILS
         .<Operation>read(

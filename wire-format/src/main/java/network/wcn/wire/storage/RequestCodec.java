@@ -26,8 +26,8 @@ final class RequestCodec {
   private static final int LONG_LIFETIME = 3;
 
   /**
-   * This kind occurs only after an extension, so it cannot be confused with the extension that has
-   * the same number.
+   * The trailer kind of a key's ballot. One of the operations in {@link ExtensionCodec} has the
+   * same number. That is unambiguous, because a key's ballot only ever follows such an operation.
    */
   private static final int KEY_BALLOT = 4;
 

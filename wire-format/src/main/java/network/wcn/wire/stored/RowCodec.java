@@ -80,9 +80,9 @@ public final class RowCodec {
   }
 
   /**
-   * Returns the header of those four fields, which must not contradict each other.
+   * Decodes a header from the four numbers with which a row begins.
    *
-   * @throws MalformedMessageException if the parts contradict each other
+   * @throws MalformedMessageException if the numbers contradict each other
    */
   public static RecordHeader header(byte kind, long expiration, long version, long payloadVersion) {
     try {

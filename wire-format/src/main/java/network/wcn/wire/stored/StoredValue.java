@@ -31,11 +31,11 @@ import network.wcn.wire.postcard.PostcardWriter;
  * changed.
  *
  * @param payload the value, or nothing
- * @param expires when the record dies, seconds since the Unix epoch, unsigned 64 bits
+ * @param expires when the record expires, seconds since the Unix epoch, unsigned 64 bits
  * @param updated version in microseconds, unsigned 64 bits
  * @param created version where {@code updated} is absent, unsigned 64 bits
- * @param detail of the expiration. Unless it is 0, it follows the reference's fields, where older
- *     readers ignore it
+ * @param detail the expiration's {@link Expiration#detail}. Unless it is 0, it follows the
+ *     reference's fields, where older readers ignore it
  * @see "docs/internals/protocol.md#stored-form"
  * @see "docs/internals/design.md#consistency"
  */
@@ -105,7 +105,8 @@ public record StoredValue(
   /** Reads a value; what follows it is ignored. */
   public static StoredValue decode(Bytes encoded) {
     PostcardReader in = new PostcardReader(encoded);
-    // An enum of two variants, so a varint, unlike an option's tag.
+    // The payload is encoded as an enum of two variants, not as an option, so its tag is a varint
+    // instead of a byte.
     Optional<Bytes> payload = in.variant(2) == 1 ? Optional.of(in.bytes()) : Optional.empty();
     return new StoredValue(
         payload,

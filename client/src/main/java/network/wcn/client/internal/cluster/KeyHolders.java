@@ -40,7 +40,7 @@ public final class KeyHolders {
               ? Optional.of(new Snapshot(keyspaceOf(layout), slots))
               : Optional.empty();
     } catch (IllegalArgumentException | MalformedMessageException unused) {
-      snapshot = Optional.empty(); // Any node can coordinate.
+      snapshot = Optional.empty(); // This only costs speed, because any node can coordinate.
     }
   }
 

@@ -28,12 +28,16 @@ public final class DirectTokens {
   private static final Duration RENEWAL = Duration.ofMinutes(20);
 
   /**
-   * For a client that the contract does not list: nodes admit it only with a recently issued token.
+   * The renewal interval if the contract does not list this client. It is shorter because nodes
+   * then admit the client only with a recently issued token.
    */
   private static final Duration ADMISSION_RENEWAL =
       Duration.ofSeconds(ClientRights.ADMISSION_SECONDS - 90);
 
-  /** For a token that a node has refused, for example because its issuer has left. */
+  /**
+   * The renewal interval for a token that a node has refused, for example because its issuer has
+   * left.
+   */
   private static final Duration REFUSED_RENEWAL = Duration.ofSeconds(30);
 
   private static final Backoff RETRY = new Backoff(Duration.ofMillis(250), Duration.ofSeconds(30));

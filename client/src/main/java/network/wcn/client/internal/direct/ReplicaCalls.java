@@ -111,7 +111,9 @@ public final class ReplicaCalls {
 
     @Override
     public boolean mayForwardTo(int replica) {
-      return usesForwarders; // A direct request names its replica, and each node checks that.
+      // A forwarded call cannot be served by the wrong operator, because a direct request names its
+      // replica, and each node checks that name.
+      return usesForwarders;
     }
 
     @Override

@@ -25,7 +25,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
  */
 final class KeyLoader {
   /**
-   * How often the same read may be repeated. A repeat is needed if a map's first fields expire
+   * How many times the same read may be repeated. A repeat is needed if a map's first fields expire
    * during the read, so that too few live fields are returned.
    */
   private static final int MAX_REPEATS = 8;
@@ -115,7 +115,7 @@ final class KeyLoader {
     try {
       return await(wanted, () -> shared.read(key, wanted));
     } catch (KeyTooLargeException unused) {
-      // This caller's fields may fit alone.
+      // The shared read was too large, but this caller's fields alone may fit.
       return read(wanted);
     }
   }

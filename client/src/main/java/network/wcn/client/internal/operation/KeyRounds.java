@@ -134,8 +134,8 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Step, DraftRun.Ou
     }
     DraftRun run = new KeyLoader(operations, key, recent).runOn(guess.get(), functions);
     // Replicas verify a guess only as the condition of a write, so an update that changes nothing
-    // must read the key.
-    // So must one whose version would have to wait for the time of the nodes.
+    // must read the key. The guess is also dropped if choosing a version would block to sample the
+    // nodes' time.
     if (run.missing().isPresent() || !run.draft().isChanged() || operations.clock().mayBlock()) {
       previouslyNeeded = run.missing().orElseGet(run.draft()::used);
       return CompletableFuture.completedFuture(Optional.empty());

@@ -53,7 +53,9 @@ public final class NamespaceOperations {
   private final SharedReads sharedReads = new SharedReads(this::snapshotOf);
   private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
 
-  /** Present if this object reads the nearest replica: the same operations with majority reads. */
+  /**
+   * The same operations with majority reads; present only if this object reads the nearest replica.
+   */
   private final Optional<NamespaceOperations> majority;
 
   /**

@@ -62,8 +62,9 @@ public final class Dispatcher implements AutoCloseable {
   private static final long TIMER_STEP_NANOS = 20_000_000L;
 
   /**
-   * How often one attempt may open its namespace. Another namespace's token may evict this
-   * namespace's token before the request reaches the node.
+   * How many times one attempt may present a token for its namespace. Once may not be enough,
+   * because another namespace's token may evict this namespace's token before the request reaches
+   * the node.
    */
   private static final int MAX_OPENINGS = 8;
 
@@ -250,7 +251,7 @@ public final class Dispatcher implements AutoCloseable {
     return call.directEnded(response, ticker.nanos());
   }
 
-  @SuppressWarnings("GuardedBy") // Only passed on: calls use it under the lock.
+  @SuppressWarnings("GuardedBy") // ClientCall uses the result only under the lock.
   private NodeChoice<ClientNode> choiceFor(ClientRequest request) {
     return request.isNearest() ? nearestChoice : choice;
   }

@@ -268,7 +268,9 @@ public final class ClockSync implements NetworkTime {
         answer.thenAccept(response -> {
           maxTtl = TimeCodec.decodeMaxTtl(response);
           if (TimeCodec.decodeHasAtomicKeys(response)) {
-            hasAtomicKeys = true; // A finalization is never undone, though other nodes may lag.
+            // Never reset this flag: a finalization is permanent, even if some nodes do not report
+            // it yet.
+            hasAtomicKeys = true;
           }
           TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
         });

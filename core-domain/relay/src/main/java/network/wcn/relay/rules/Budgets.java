@@ -23,7 +23,10 @@ public final class Budgets {
    */
   static final int MAX_ACCOUNTS = 100_000;
 
-  /** No SDK uses a longer TTL for a request or a response, unless the application asks for one. */
+  /**
+   * A publication with a TTL above this counts as long-lived. No SDK uses a longer TTL for a
+   * request or a response, unless the application asks for one.
+   */
   private static final long DAY_SECONDS = 86_400;
 
   /** A client is "light" while it has stored at most 1/256 of its address's budget. */

@@ -35,7 +35,10 @@ public record Message(
    */
   static final long SETTLING_MICROS = MAX_WRITE_MICROS + MAX_CLOCK_SKEW_MICROS;
 
-  /** Covers the minute for which the SDKs retry a publish that has no reply. */
+  /**
+   * How long a receipt outlives its message. This covers the minute for which the SDKs retry an
+   * unanswered publish.
+   */
   private static final long REPEAT_WINDOW_MICROS = 120_000_000L;
 
   /** Returns the message that a publication becomes at {@code nowMicros}. */

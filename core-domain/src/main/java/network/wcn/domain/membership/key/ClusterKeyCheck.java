@@ -53,7 +53,7 @@ public final class ClusterKeyCheck {
      * reference and releases up to 0.3.0 write it.
      */
     UNKNOWN,
-    /** Unknown, and two or more operators list addresses that no node can have. */
+    /** Like {@link #UNKNOWN}, but two or more operators list addresses that no node can have. */
     DOUBTFUL,
     /**
      * The check values of two or more operators contradict the key, but not those of a majority.

@@ -30,7 +30,8 @@ public final class PeerConnectionPolicy {
   /**
    * Creates a policy.
    *
-   * @param target how many connections to keep, unless one per operator is more
+   * @param target how many connections to keep; if there are more operators than that, one is kept
+   *     to each
    */
   public PeerConnectionPolicy(int target) {
     this.target = target;

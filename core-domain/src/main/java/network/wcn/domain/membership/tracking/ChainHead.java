@@ -17,7 +17,10 @@ import network.wcn.domain.membership.ViewSuccession;
  * @see ViewSuccession
  */
 public record ChainHead(long number, long timeSeconds) {
-  /** A provider that follows a chain with a block every few seconds is never further behind. */
+  /**
+   * The maximum age of the newest block of a provider that is in sync. This assumes a chain with a
+   * block every few seconds.
+   */
   public static final long MAX_LAG_SECONDS = 30;
 
   /** Longer than any pause between blocks, and than the clock error that a network tolerates. */

@@ -44,7 +44,8 @@ public final class CoordinatorAdmission {
           refusalOfSlowClock(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.CompareAndSet conditional ->
           refusalOfSlowClock(conditional.write(), nowUnixSeconds);
-      // An atomic update computes its expirations from the replicas' time.
+      // An atomic update (OfKey) needs no check, because it computes its expirations from the
+      // replicas' time.
       case Operation.Read unused -> Optional.empty();
       case Operation.Del unused -> Optional.empty();
       case Operation.ListKeys unused -> Optional.empty();

@@ -96,7 +96,7 @@ record ComparableAnswer(
         header
             .filter(h -> h.isRemembered(nowUnixSeconds))
             .map(h -> h.withoutExpiredPayload(nowUnixSeconds)),
-        // On the wire, only the answer has the expiration's detail.
+        // Prefer the answer's expiration, because the header is sent without Expiration.detail().
         answer instanceof Answer.Expires(var expiration)
             ? expiration
             : live.map(RecordHeader::expiration),

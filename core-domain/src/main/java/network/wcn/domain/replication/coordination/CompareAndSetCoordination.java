@@ -275,7 +275,8 @@ final class CompareAndSetCoordination extends Proposer {
         kind == Kind.SETTLEMENT ? context.quorum().replicas() : promises.granted().keySet(),
         uncommitted.isEmpty()
             ? answer
-            // As a repair, the write is accepted even if it follows a version from the future.
+            // Commit the write as a repair, because replicas accept a repair even if its version is
+            // in the future.
             : () ->
                 commit(new ReplicaRequest.Repair(write.recordKey(), uncommitted.get()), answer));
   }

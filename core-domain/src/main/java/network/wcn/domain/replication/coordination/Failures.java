@@ -43,7 +43,8 @@ final class Failures {
   Refusal refusal() {
     for (Refusal refusal : refusals) {
       if (Collections.frequency(refusals, refusal) >= MajorityQuorum.majorityOf(replicaCount)) {
-        // Replicas authorize nodes, not clients, so the client should try another node.
+        // UNAUTHORIZED from replicas refers to this node, not to the client. Report it as a network
+        // error, so that the client tries another node.
         return refusal.code() == Refusal.Code.UNAUTHORIZED
             ? Refusal.network(
                 "the other operators do not recognize this node as a member of the network")
@@ -52,7 +53,9 @@ final class Failures {
     }
     List<Refusal> invalid = refusals.stream().filter(Refusal::isInvalid).toList();
     if (invalid.size() >= MajorityQuorum.majorityOf(replicaCount)) {
-      return invalid.getFirst(); // The messages may differ, but a retry cannot help.
+      // A majority found the request invalid, so a retry cannot help, even if their messages
+      // differ.
+      return invalid.getFirst();
     }
     String reason =
         "%d of %d replicas left, %d needed: %d unreachable, %d without answer, %d refused"

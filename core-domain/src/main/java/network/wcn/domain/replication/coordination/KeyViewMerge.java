@@ -74,8 +74,8 @@ final class KeyViewMerge {
     this.detail = detail;
     this.viewUnixMillis = viewUnixMillis;
     this.viewSecond = viewUnixMillis / 1_000;
-    // Read at an earlier time, so that replicas ignore their own clocks. Otherwise a map
-    // could expire in the middle of one read.
+    // Read at an earlier time, so that replicas ignore their own clocks (see ExactExpiry).
+    // Otherwise a map could expire in the middle of one read.
     this.backdatedContext =
         context.at(
             Math.min(viewSecond, context.nowUnixSeconds()) - ExactExpiry.IGNORED_FROM_SECONDS);

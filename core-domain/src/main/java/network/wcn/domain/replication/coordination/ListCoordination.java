@@ -26,11 +26,11 @@ import network.wcn.domain.replication.quorum.MajorityQuorum;
 
 /**
  * Coordinates one page of a key listing. Every operator is queried. Once the replies include a
- * quorum of every shard, they are merged up to the end of the shortest one.
+ * quorum of every shard, they are merged up to the end of the shortest reply.
  *
- * <p>At least one replica of any quorum lists a live key. The key certainly exists if a whole
- * quorum lists the same record. Any other key is returned as unsure, and the client checks it with
- * a read.
+ * <p>Every live key is listed by at least one replica of any quorum. The key certainly exists if a
+ * whole quorum lists the same record. Any other key is returned as unsure, and the client checks it
+ * with a read.
  *
  * @see "docs/internals/consistency.md#listing"
  */

@@ -230,7 +230,8 @@ final class MapReadCoordination extends Coordination {
   }
 
   private void answer(List<MapEntry> page, boolean hasNext) {
-    // A reconciliation that was too costly has used up what one operation may repair.
+    // Start no further repair after a reconciliation that was too costly, because it has already
+    // reached the limit on calls for one operation.
     boolean mayRepair =
         reconciliation == null || reconciliation.state() == PageReconciliation.State.COMPLETE;
     state = mayRepair ? State.ANSWERED : State.FINISHED;

@@ -67,7 +67,8 @@ final class NearestReadCoordination extends Coordination {
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    // Once a majority was asked, only it answers: an earlier answer would cancel its timers.
+    // Once the majority read has begun, ignore the nearest replica's reply. Answering the client
+    // with it would cancel the timers that the majority read needs.
     if (nested.onReply(call, reply) || hasAskedMajority || calls.isAnswered()) {
       return;
     }

@@ -228,7 +228,7 @@ final class PageReconciliation {
         (field, states) -> resolve(states).ifPresent(resolution -> decided.put(field, resolution)));
     boolean isDecided = decided.size() == fields.size();
     if (!isDecided && calls.outstanding(Purpose.QUERY, round.number) > 0) {
-      return; // The next page may decide.
+      return; // Another replica's page may still decide the remaining fields.
     }
     if (!isDecided && !calls.isAnswered()) {
       if (skipsRepairs && round.scope == Scope.RETAINED) {

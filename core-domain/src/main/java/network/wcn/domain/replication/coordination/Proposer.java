@@ -67,8 +67,8 @@ abstract sealed class Proposer extends Coordination
   private static final int BALLOTS_PER_HEDGE_DELAY = 8;
 
   /**
-   * How often a waiting request checks whether another client's turn has ended. The number is low,
-   * because each prepare request can disturb the client whose turn it is.
+   * How many times a waiting request checks whether another client's turn has ended. The number is
+   * low, because each prepare request can disturb the client whose turn it is.
    */
   private static final int CHECKS_PER_TURN = 5;
 
@@ -386,9 +386,9 @@ abstract sealed class Proposer extends Coordination
   }
 
   /**
-   * Retries with a higher ballot. If the first prepare, or the first after a pause, was outbid, our ballot was probably just too old, and the retry is immediate. Otherwise
-   * a competing proposer gets time to finish. Ballots are timestamps, so the pause is added to the
-   * new ballot.
+   * Retries with a higher ballot. If the first prepare, or the first after a pause, was outbid, our
+   * ballot was probably just too old, and the retry is immediate. Otherwise a competing proposer
+   * gets time to finish. Ballots are timestamps, so the pause is added to the new ballot.
    */
   private void retryAbove(RecordVersion higher) {
     boolean wasBallotStale = isFirstOrAfterPause && state instanceof Preparing;

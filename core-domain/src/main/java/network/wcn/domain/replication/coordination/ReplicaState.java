@@ -107,8 +107,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    * ReferenceDeletions} applies this rule to recent values too, where replicas hide tombstones.
    *
    * <p>Example: replicas A to E; {@code v} is a live value, {@code x} a later tombstone, {@code -}
-   * nothing, {@code live} nothing on a replica of the reference implementation, and {@code ?} has
-   * not answered.
+   * nothing, {@code r} nothing on a replica of the reference implementation, and {@code ?} has not
+   * answered.
    *
    * <pre>
    * A B C D E   age of v   result     why
@@ -124,8 +124,8 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
    *
    * <p>During a migration, only the old replica set decides whether an old value is kept. The new
    * set may not have copied the shard yet, or may hold stale data, although it can contribute a
-   * newer expiration. Nothing is removed during a migration, because it may have ended without this
-   * node knowing.
+   * newer expiration. Nothing is removed during a migration, because the migration may have ended
+   * without this node knowing.
    *
    * @param replies the replies so far, by replica slot
    * @param gcHorizonSeconds the time at which the age of values and tombstones is measured: now,

@@ -117,7 +117,7 @@ public final class KeyScan {
       long nowUnixSeconds) {
     if (missing.get().shards().isEmpty()) {
       StorageResponse page = new KeyScan(list, nowUnixSeconds).scan(records);
-      // A backup may have been restored meanwhile.
+      // Check again, because a backup may have been restored during the scan.
       if (missing.get().shards().isEmpty()) {
         return page;
       }

@@ -164,7 +164,10 @@ public record KeyLog(
     return new KeyLog(Map.of(), writtenAt, latest, outcomes, horizon, turn);
   }
 
-  /** Returns how many of the writes a replica has stored, or has replaced by later ones. */
+  /**
+   * Returns whether a replica holds all, some or none of the writes. A write that a later one has
+   * replaced counts as held.
+   */
   LogStatus.Holds heldBy(Function<RecordKey, Optional<RecordHeader>> stored) {
     int held = 0;
     for (Map.Entry<RecordKey, StoredRecord> write : writes.entrySet()) {

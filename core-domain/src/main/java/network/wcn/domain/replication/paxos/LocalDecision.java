@@ -82,7 +82,8 @@ public record LocalDecision(
     RecordVersion ballot =
         new RecordVersion(Math.max(promised + 1, request.write().version().micros()));
     Map<RecordKey, StoredRecord> incoming = new LinkedHashMap<>();
-    // The log keeps the write: a migration may copy the record before this batch and the log after.
+    // Keep the write in the log too. Otherwise a migration that copies the record before this
+    // batch, and the log after it, would lose the write.
     incoming.put(
         stateKey,
         StoredRecord.value(

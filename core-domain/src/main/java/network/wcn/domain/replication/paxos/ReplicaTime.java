@@ -9,7 +9,10 @@ import network.wcn.domain.replication.KeyView;
  * millisecond comes from a replica.
  */
 public final class ReplicaTime {
-  /** A request takes up to two seconds, and may have begun at the end of its first one. */
+  /**
+   * How far a replica's time may be ahead of the coordinator's: two seconds for the request, plus
+   * one because the coordinator's time is rounded down to a second.
+   */
   private static final long MAX_AHEAD_MILLIS = 3_000;
 
   private ReplicaTime() {}

@@ -6,7 +6,8 @@ import java.util.Set;
 /**
  * Decides when an operator counts as down because it evades hidden audits. A <i>strike</i> is a
  * call that it did not answer although other replicas did, or a {@linkplain HiddenAudit#isDisputed
- * disputed} failure. Neither is proof enough for a penalty, but neither may be free.
+ * disputed} failure. Neither is proof enough for a penalty, but both must have a cost, or an
+ * operator could evade every audit.
  *
  * <p>A forwarder can fake strikes. So the operator is down only after two strikes without a common
  * forwarder, and then until its next success, or until a minute passes without a strike.
@@ -16,7 +17,7 @@ import java.util.Set;
 public final class AuditStrikes {
   private static final long DOWN_SECONDS = 60;
 
-  /** How long a strike waits for a second one. */
+  /** How long a strike is remembered, so that a second one can confirm it. */
   private static final long MEMORY_SECONDS = 3_600;
 
   private Set<Integer> lastForwarders = Set.of();

@@ -174,7 +174,8 @@ public final class OperatorUptime {
     int units = Epoch.UNITS - unitsDown();
     long latency = units == 0 ? 0 : latencyMicros;
     if (observed.isEmpty()) {
-      // A week without any oracle must not cost the latency score either.
+      // If no oracle observed the operator in this epoch, give it the full latency score, just as
+      // it gets the full uptime.
       latency = Math.max(1, parameters.minLatencyMicros());
     }
     return new EpochReport.Entry(id, units, latency, parameters.score(units, latency));

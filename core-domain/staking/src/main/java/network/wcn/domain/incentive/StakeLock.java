@@ -78,7 +78,10 @@ public record StakeLock(BigInteger amount, long end, int permanentWeeks) {
     return firstEpochBelow(List.of(this), minimum, from);
   }
 
-  /** Returns the first such epoch for the combined weight of several locks. */
+  /**
+   * Returns the first epoch, {@code from} or later, at whose start the locks together weigh less
+   * than {@code minimum}; empty if there is none.
+   */
   public static Optional<Epoch> firstEpochBelow(
       List<StakeLock> locks, BigInteger minimum, Epoch from) {
     for (Epoch epoch = from; ; epoch = epoch.plus(1)) {

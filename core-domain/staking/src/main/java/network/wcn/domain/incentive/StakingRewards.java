@@ -12,7 +12,10 @@ public final class StakingRewards {
   private static final BigInteger YIELD_LOST_PER_MILLION = Tokens.parse("0.06464");
   private static final BigInteger MILLION = BigInteger.valueOf(1_000_000);
 
-  /** The yield is that of a lock of one year, whose tokens are about four times its weight. */
+  /**
+   * Converts stake weight to tokens. The yield is defined for a one-year lock, which needs about
+   * four tokens for each unit of weight.
+   */
   private static final BigInteger TOKENS_PER_WEIGHT = BigInteger.valueOf(4);
 
   private static final BigInteger PERCENT_WEEKS_PER_YEAR = BigInteger.valueOf(100 * 52);

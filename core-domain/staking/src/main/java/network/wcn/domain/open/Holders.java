@@ -9,7 +9,8 @@ import network.wcn.domain.incentive.AdmissionRules;
  * The state that keeps an open network from moving data to operators that may not hold it reliably.
  *
  * @param unproven the members that have not yet completed an epoch with the minimum score and no
- *     failed audit. Founders are proven, and a later bad epoch does not undo a proof.
+ *     failed audit. Founders are proven, and a later bad epoch does not make a member unproven
+ *     again.
  * @param awaitsReport whether a member was removed for its stake, its score or a suspension in an
  *     epoch that has no final report yet
  * @param exitSince for each member, the end of its grace period minus one probation. That is when

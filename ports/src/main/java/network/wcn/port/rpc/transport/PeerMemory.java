@@ -13,7 +13,10 @@ import network.wcn.port.rpc.PeerClass;
 public record PeerMemory(SharedLimit requests, SharedLimit answers) {
   private static final int PARTS = 8;
 
-  /** Divides {@code bytes}, once for requests and once for answers, among the classes of peers. */
+  /**
+   * Divides {@code bytes} among the classes of peers. Each class gets its share twice: once for
+   * requests, and once for answers.
+   */
   public static Map<PeerClass, PeerMemory> divide(long bytes) {
     Map<PeerClass, PeerMemory> memory = new EnumMap<>(PeerClass.class);
     for (PeerClass peerClass : PeerClass.values()) {

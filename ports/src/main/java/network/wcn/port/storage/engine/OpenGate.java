@@ -118,7 +118,8 @@ public final class OpenGate {
   }
 
   /**
-   * Runs {@code releasing} inside, unless the store was closed, which released everything.
+   * Runs {@code releasing} while keeping the store open. Does nothing if the store is closed,
+   * because closing has already released everything.
    *
    * @deprecated use {@link #guard}
    */

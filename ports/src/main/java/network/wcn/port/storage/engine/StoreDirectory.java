@@ -270,7 +270,8 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   /**
    * Throws {@link StoreException} if the database in {@code directory} is open.
    *
-   * @deprecated use {@link #lock(Path)}, which keeps it closed
+   * @deprecated use {@link #lock(Path)}, which also keeps others from opening the database
+   *     afterwards
    */
   @Deprecated
   public static void requireFree(Path directory) {

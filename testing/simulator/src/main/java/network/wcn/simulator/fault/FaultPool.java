@@ -218,7 +218,7 @@ public final class FaultPool {
     if (isPartitioned) {
       world.network.cutOff(slot);
       world.wake();
-      world.pass(120 * World.SECOND); // A replica notices only a partition that lasts.
+      world.pass(120 * World.SECOND); // Wait, because a replica does not notice a brief partition.
     } else {
       database(slot).crash();
       if (stopsNodesToo) {

@@ -124,7 +124,7 @@ public final class Mistakes {
     advanceTime.accept(PAUSE_NANOS + random.nextLong(2 * World.SECOND));
     secondHalf.forEach(other -> start(world.operator(other)));
     if (random.nextBoolean()) {
-      // All nodes answer at once, so nobody waits for a missing one.
+      // Start all nodes, so that none delays serving while it waits for a node that is down.
       world.nodes().forEach(SimulatedNode::restart);
     }
     // Clients work throughout the startup, because a bug might let the outdated database vote for

@@ -74,7 +74,10 @@ public final class Convergence {
                 + states);
   }
 
-  /** An old value that the majority lacks is neither copied nor removed in its first hour. */
+  /**
+   * Returns whether only a minority holds a value that became old within the last hour. Such a
+   * value is neither copied nor removed yet.
+   */
   private boolean awaitsRemoval(RecordKey key, List<Integer> replicas) {
     List<RecordHeader> values =
         replicas.stream()

@@ -118,7 +118,8 @@ public final class CounterWorkload {
     Map<Long, Long> known = Map.copyOf(incrementsByReset);
     return found -> {
       long resetVersion = found.resetVersion == 0 ? latestDeleteSent : found.resetVersion;
-      // With limited TTLs, this is guaranteed only while all replicas respond.
+      // Skip this check if the maximum TTL is 30 days, because a plain write is then sure to win
+      // only while all replicas respond.
       require(
           resetVersion + TIE_MICROS >= plainWrite || world.maxTtl.equals(TimeToLive.MAX),
           Guarantee.WRITES_ARE_DURABLE,

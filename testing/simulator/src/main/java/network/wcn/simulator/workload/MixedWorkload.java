@@ -108,7 +108,8 @@ public final class MixedWorkload {
   }
 
   private RecordVersion nextVersion(RecordModel record) {
-    world.pass(World.SECOND / 2); // More than the clocks differ.
+    // Wait longer than the clock skew, so that this write gets a higher version than the last.
+    world.pass(World.SECOND / 2);
     return client.nextVersion(record);
   }
 

@@ -68,7 +68,8 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
   Optional<SimulatedCoordination> plan(Operation operation, Consumer<StorageResponse> answer) {
     refreshViewAndTime();
     if (world.readsAskAll() && operation instanceof Operation.MapRead) {
-      // These reads have to repair everything, and a client cannot repair an expired field.
+      // Leave these map reads to a node, because they have to repair everything, and a client
+      // cannot repair an expired field.
       return Optional.empty();
     }
     long migrationId = view.contract().migration().id();
