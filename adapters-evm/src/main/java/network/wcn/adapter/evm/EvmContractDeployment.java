@@ -76,7 +76,7 @@ public final class EvmContractDeployment implements ContractDeployment {
    * holds only if the deployment needs no loader.
    */
   public static OperatorId firstContract(OperatorId owner) {
-    // The code takes the account's first nonce, 0, and the proxy the second.
+    // The implementation contract takes the account's first nonce, 0, and the proxy the second.
     return DeploymentState.contractOf(owner, 1);
   }
 

@@ -66,7 +66,8 @@ public final class KeyValueEngine implements StoreEngine {
   private CopyableStore openLocked(StoreDirectory directory) throws IOException {
     RetentionClock gcClock = RetentionClock.load(directory.root(), clock);
     if (!directory.isFresh()) {
-      directory.confirm(); // Before the store upgrades its files.
+      // Record the current format first, because opening the store may upgrade its files.
+      directory.confirm();
     }
     RowStore rows = RowStore.open(opener, directory.data(), /* readOnly= */ false);
     try {

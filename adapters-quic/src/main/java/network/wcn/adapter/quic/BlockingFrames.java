@@ -173,7 +173,7 @@ final class BlockingFrames implements FrameStream, QuicStream.Listener {
   }
 
   @GuardedBy("this")
-  @SuppressWarnings("WaitNotInLoop") // The callers loop.
+  @SuppressWarnings("WaitNotInLoop") // Each caller calls this in a loop.
   private void await() {
     try {
       wait();

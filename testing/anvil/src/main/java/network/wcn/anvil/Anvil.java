@@ -36,7 +36,7 @@ public final class Anvil implements AutoCloseable {
   private static final Pattern LISTENING = Pattern.compile("Listening on \\S*:(\\d+)");
   private static final Pattern RESULT = Pattern.compile("\"result\":\"?([^\"}]*)");
 
-  /** The first such field of a saved state is that of the newest block. */
+  /** Matches a timestamp in a saved state. The first match is the time of the newest block. */
   private static final Pattern BLOCK_TIME = Pattern.compile("\"timestamp\":\"(0x\\p{XDigit}+)\"");
 
   private static final String NEW_BLOCK = "Block Number: ";
@@ -87,7 +87,8 @@ public final class Anvil implements AutoCloseable {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       Anvil chain = new Anvil(process, awaitPort(process), state);
       Runtime.getRuntime().addShutdownHook(chain.shutdownHook);
-      // Two threads: anvil answers no call while the pipe of its output is full.
+      // Read the output and save the state on separate threads, because saving calls anvil, which
+      // does not answer while its output pipe is full.
       Thread.ofPlatform().daemon().name("anvil-output").start(chain::countBlocks);
       Thread.ofVirtual().name("anvil-state").start(chain::saveBlocks);
       return chain;
@@ -96,7 +97,10 @@ public final class Anvil implements AutoCloseable {
     }
   }
 
-  /** Left to itself anvil goes on at the machine's time, which may be before its newest block. */
+  /**
+   * Returns the options that resume from a saved state. They set the time, because anvil would
+   * otherwise use the machine's time, which may be before the newest block.
+   */
   private static List<String> resuming(Path state) throws IOException {
     Matcher saved = BLOCK_TIME.matcher(Files.readString(state));
     long time =
@@ -124,12 +128,12 @@ public final class Anvil implements AutoCloseable {
     } catch (IOException | UncheckedIOException _) {
       // The process was ended, and its pipe closed.
     } finally {
-      // Lets the thread that saves see the end.
+      // Wake saveBlocks() when the process exits, so that it returns.
       var _ = process.onExit().thenRun(unsavedBlocks::release);
     }
   }
 
-  /** Saves each block, several at once if they come fast. */
+  /** Saves the state after each new block. Blocks in quick succession share one save. */
   private void saveBlocks() {
     try {
       while (true) {
@@ -141,12 +145,12 @@ public final class Anvil implements AutoCloseable {
         save();
       }
     } catch (IllegalStateException | UncheckedIOException e) {
-      process.destroyForcibly(); // It must not go on unsaved.
+      process.destroyForcibly(); // Stop the chain, because its further blocks would not be saved.
       throw e;
     }
   }
 
-  /** Replaces the chain's file, which is always whole. */
+  /** Atomically replaces the state file, if the chain has one. */
   private synchronized void save() {
     if (state.isEmpty()) {
       return;
@@ -165,7 +169,7 @@ public final class Anvil implements AutoCloseable {
     return call(port, method, parameters);
   }
 
-  /** Makes a JSON-RPC call and returns its result, a text or a literal. */
+  /** Makes a JSON-RPC call and returns its result, which must not be an object or an array. */
   public static String call(int port, String method, String parameters) {
     String body =
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"

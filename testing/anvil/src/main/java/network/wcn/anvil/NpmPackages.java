@@ -29,7 +29,10 @@ public final class NpmPackages {
     return install(projectRoot, projectRoot.resolve("adapters-evm/contracts"));
   }
 
-  /** Does the same for the {@code package-lock.json} in the directory {@code sources}. */
+  /**
+   * Like {@link #install(Path)}, for the {@code package-lock.json} in the directory {@code
+   * sources}.
+   */
   public static synchronized Path install(Path projectRoot, Path sources) {
     try {
       String content = Files.readString(sources.resolve("package-lock.json"));

@@ -136,8 +136,8 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
   }
 
   /**
-   * Connects through a {@code connectClient.json} and preloads the records. The servers may be
-   * remote, so their CPU time is not measured.
+   * Connects through a {@code client.json} and preloads the records. The servers may be remote, so
+   * their CPU time is not measured.
    */
   private LoadTarget prepareTarget(Path file, ClientConfig config) throws InterruptedException {
     if (load.hasFaults()) {
@@ -183,9 +183,7 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
     return usesLibrary ? Route.COORDINATOR.connect(file) : connect(file);
   }
 
-  /**
-   * Connects to every node of a {@code devnet.json} or {@code connectClient.json}, as its client.
-   */
+  /** Connects to every node of a {@code devnet.json} or {@code client.json}, as its client. */
   public static ServerLinks connect(Path file) {
     List<LinkTarget> nodes =
         NetworkFile.read(file).clientNodes().stream()

@@ -193,7 +193,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     out.println("seeds " + first + " to " + (first + seeds - 1));
     long started = System.nanoTime();
     long failed = 0;
-    double virtualNanos = 0; // A long holds only 292 years.
+    double virtualNanos = 0; // A double, because a long holds only 292 years of nanoseconds.
     long answered = 0;
     for (long done = 1; done <= seeds; done++) {
       long seed = first + done - 1;

@@ -26,7 +26,7 @@ final class DevnetClock {
   }
 
   void moveTo(long time) {
-    // No transaction may see one of the two changes without the other.
+    // Pause mining, so that transactions see the offset and the chain's time change together.
     String _ = Anvil.call(port, "evm_setAutomine", "false");
     try {
       storeOffset(time);

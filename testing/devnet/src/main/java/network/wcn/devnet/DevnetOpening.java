@@ -32,7 +32,10 @@ import network.wcn.wire.onchain.SettingsCodec;
  * account keeps the test tokens, and may fund the stakers' rewards with them.
  */
 final class DevnetOpening {
-  /** Oracles have to watch a probation in real time; all other periods can be skipped. */
+  /**
+   * The probation lasts only a minute, because oracles have to watch it in real time. All other
+   * periods can be skipped by advancing the chain's clock.
+   */
   private static final AdmissionRules ADMISSION =
       new AdmissionRules(
           Duration.ofMinutes(1),

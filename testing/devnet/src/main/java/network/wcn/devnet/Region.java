@@ -42,7 +42,7 @@ public enum Region {
   }
 
   /** Returns how long a packet takes from here to a node in {@code other}, and back. */
-  @SuppressWarnings("EnumOrdinal") // The table is private, and beside the constants.
+  @SuppressWarnings("EnumOrdinal") // The table follows the order of the constants.
   public Duration roundTripTo(Region other) {
     return Duration.ofMillis(ROUND_TRIP_MILLIS[ordinal()][other.ordinal()]);
   }

@@ -51,8 +51,11 @@ public final class WcnExtension implements ParameterResolver {
         : stored(context, Records.class, () -> client.namespace(SecretKey.random()));
   }
 
-  /** The key includes the context, because a store also shows the values of its parents. */
-  @SuppressWarnings("deprecation") // The replacement does not exist in JUnit 5.
+  /**
+   * Returns the context's value of this type, and creates it on first use. The key includes the
+   * context's ID, because a JUnit store also returns the values of parent contexts.
+   */
+  @SuppressWarnings("deprecation") // JUnit 5 has no replacement for getOrComputeIfAbsent.
   private static <T> T stored(ExtensionContext context, Class<T> type, Supplier<T> creator) {
     return Objects.requireNonNull(
         context

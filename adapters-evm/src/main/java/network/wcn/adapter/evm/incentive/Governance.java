@@ -19,7 +19,10 @@ public final class Governance {
   /** The version of the contracts that this release deploys. */
   public static final long VERSION = 6;
 
-  /** Later versions have changed only the contracts of an open network. */
+  /**
+   * The last version that changed the staking and rewards contracts. Later versions have changed
+   * only the contracts of an open network.
+   */
   private static final long VERSION_OF_REWARDS = 3;
 
   /** The last version that changed how backing works. */

@@ -29,7 +29,7 @@ final class OpenCallAbi {
     this.calls = calls;
   }
 
-  @SuppressWarnings("EnumOrdinal") // Ballots are in the order of the contract's numbers.
+  @SuppressWarnings("EnumOrdinal") // A ballot's ordinal equals its number in the contract.
   EncodedCall encode(OpenCall call) {
     return switch (call) {
       case OpenCall.Apply apply ->

@@ -181,7 +181,8 @@ final class DataFileCheck {
     seenPages.clear();
     seenPages.set(0, 2); // The two meta pages.
     long transaction = meta.get(LONG, TRANSACTION_AT);
-    lastTransaction = transaction == 1 ? 1 : 0; // The first transaction has nothing to replace.
+    // The first transaction replaces no pages, so the tree of free pages has no entry for it.
+    lastTransaction = transaction == 1 ? 1 : 0;
     walk(meta.asSlice(FREE_TREE_AT), new Kind(KEYS_ARE_NUMBERS, 0, this::markFreePages));
     require(
         transaction == lastTransaction, meta.get(LONG, PAGE_NUMBER_AT), "its transaction is wrong");

@@ -38,7 +38,9 @@ final class LmdbMapScan {
       ByteBuffer value = cursor.row();
       RecordHeader header = CheckedRow.header(key, value);
       if (!Bytes.wrap(key.content()).startsWith(prefix)) {
-        return; // Not a field with a damaged key either: the header's checksum covers the key.
+        // The map ends here. The key cannot be a damaged key of this map, because the header's
+        // checksum has just verified it.
+        return;
       }
       boolean isCursor = after.isPresent() && Arrays.equals(key.content(), start);
       more = (isCursor || visitField(key, header, value, prefix.size(), visitor)) && cursor.next();

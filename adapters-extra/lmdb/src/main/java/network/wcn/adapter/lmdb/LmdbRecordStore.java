@@ -71,7 +71,7 @@ public final class LmdbRecordStore implements CopyableStore {
   private final AtomicReference<@Nullable StoreException> sweepFault = new AtomicReference<>();
   private final OpenGate gate = new OpenGate();
 
-  /** Fair, so that a batch gets its turn between two runs of a purge. */
+  /** Fair, so that a batch gets its turn between two transactions of a purge. */
   private final ReentrantLock writeLock = new ReentrantLock(true);
 
   private final AtomicBoolean isReadOnlyReported = new AtomicBoolean();

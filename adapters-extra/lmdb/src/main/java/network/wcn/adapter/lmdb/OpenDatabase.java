@@ -57,7 +57,8 @@ record OpenDatabase(
       LmdbTables tables = LmdbTables.openReadOnly(locked.data(), settings);
       if (!tables.legacyTables().isEmpty()) {
         tables.close();
-        throw fault; // It has to be brought to the new format first, which writes.
+        // Tables in the old format must be upgraded first, which a read-only disk prevents.
+        throw fault;
       }
       return new OpenDatabase(locked, clock, tables, Optional.of(fault));
     }

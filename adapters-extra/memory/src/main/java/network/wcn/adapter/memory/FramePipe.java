@@ -112,7 +112,7 @@ final class FramePipe {
   }
 
   @GuardedBy("this")
-  @SuppressWarnings("WaitNotInLoop") // The callers have the loops.
+  @SuppressWarnings("WaitNotInLoop") // Each caller calls this in a loop.
   private void awaitChange() {
     try {
       wait();

@@ -100,7 +100,8 @@ final class Admission {
 
   /** Returns whether the other voters' status shows that a running replica must stop. */
   boolean mustStop(Replica running, List<VoterHealth> others) {
-    // A voter that is rejoining is behind its earlier log, and the leader knows that.
+    // A rejoining voter starts with an empty log, so it is expected to lack entries that it
+    // committed earlier.
     boolean isBeingAdded =
         VoterHealth.majorityStatus(others)
             .filter(majority -> !majority.hasMember(config.self().peer()))

@@ -41,7 +41,10 @@ public final class Voter implements AutoCloseable {
    */
   private static final Duration RECONNECT_INTERVAL = Duration.ofSeconds(10);
 
-  /** Behind NAT, a machine may get no answer from its own public address. */
+  /**
+   * The timeout for calling this voter's own address. It is short, because behind NAT a machine may
+   * get no answer from its own public address.
+   */
   private static final Duration OWN_ADDRESS_TIMEOUT = Duration.ofSeconds(3);
 
   private final VoterConfig config;

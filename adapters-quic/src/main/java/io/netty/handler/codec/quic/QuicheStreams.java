@@ -165,7 +165,9 @@ final class QuicheStreams {
       if (!isInputFinished(id)) {
         return 0;
       }
-      stopReading(id); // Reset after FIN: quiche would report it as readable forever.
+      // The peer reset the stream after its FIN. Stop reading, or quiche would report the stream as
+      // readable forever.
+      stopReading(id);
       return QuicEngine.RESET;
     }
     if (size < 0 || hasReadFin()) {

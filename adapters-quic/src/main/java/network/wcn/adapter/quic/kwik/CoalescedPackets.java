@@ -40,7 +40,8 @@ final class CoalescedPackets {
       for (ByteBuffer rest = datagram.slice(); rest.hasRemaining(); rest = rest.slice()) {
         Type type = type(rest.get());
         if (type == Type.ONE_RTT || type == Type.RETRY) {
-          rest.position(rest.limit()); // These have no length, so they are the last.
+          // These packet types have no length field, so they fill the rest of the datagram.
+          rest.position(rest.limit());
         } else {
           skipLongPacket(type, rest);
         }

@@ -174,7 +174,7 @@ final class KwikConnection implements QuicEngine {
   @Override
   public int send(ByteBuffer datagram) {
     if (spaces.get(EncryptionLevel.App).largestPacketNumber() > MAX_PACKET_NUMBER) {
-      close(); // The numbers are exhausted, so the link has to reconnect.
+      close(); // Packet numbers are exhausted, so the link has to reconnect.
     }
     byte[] packet = sender.nextPacket(clock.getAsLong());
     datagram.put(0, packet);
@@ -297,7 +297,7 @@ final class KwikConnection implements QuicEngine {
   @Override
   public boolean send(long stream, ByteBuffer bytes, boolean isLast) {
     if (stream > Streams.MAX_ID) {
-      close(); // The numbers are exhausted, so the link has to reconnect.
+      close(); // Stream IDs are exhausted, so the link has to reconnect.
       return false;
     }
     return streams.write(stream, bytes, isLast);

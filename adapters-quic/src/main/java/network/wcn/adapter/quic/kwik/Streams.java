@@ -276,7 +276,8 @@ final class Streams {
       ownStreamCredit.use(1);
       create(id);
     }
-    blocked.remove(id); // If it blocks again it goes last, so that streams take turns.
+    // If the stream blocks again, it goes to the end of the queue, so that streams take turns.
+    blocked.remove(id);
     Stream stream = openStreams.get(id);
     if (stream == null || stream.output().isClosed()) {
       stopped.remove(id);

@@ -49,7 +49,7 @@ public record BackupSecret(Bytes passphrase, Bytes verbatim) {
   }
 
   private static Bytes withoutLastLineEnd(Bytes bytes) {
-    // Each byte is one character here.
+    // ISO-8859-1 maps each byte to one character, so binary content survives the round trip.
     String text = new String(bytes.unsafeArray(), StandardCharsets.ISO_8859_1);
     return Bytes.wrap(text.replaceFirst("\\r?\\n?\\z", "").getBytes(StandardCharsets.ISO_8859_1));
   }

@@ -113,7 +113,8 @@ public final class Restoration {
 
   /** Replaces an open database. On failure, the database is unchanged. */
   void replace(RestorableStore store, Path backup) {
-    // The running server would continue the switch, but lose its state at the next start.
+    // Refuse during a live switch: the running server would continue the switch, but the restore
+    // removes the state from which the next start resumes it.
     if (LiveSwitch.isUnderWayIn(database)) {
       throw new BackupException(
           DatabaseBackupProblem.RESTORE_FAILED,

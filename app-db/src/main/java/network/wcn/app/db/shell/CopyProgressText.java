@@ -10,7 +10,8 @@ final class CopyProgressText {
   private final Ticker ticker;
   private volatile String text = "Connecting";
 
-  // Where and when this command first saw the pass, which may have begun before.
+  // The current pass, and the shard and time at which this command first saw it. The pass may have
+  // begun earlier.
   private volatile String pass = "";
   private volatile int firstShard;
   private volatile long passBegunNanos;

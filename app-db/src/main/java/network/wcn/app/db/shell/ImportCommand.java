@@ -28,7 +28,8 @@ final class ImportCommand extends CopyCommand {
   void run(RpcTransport transport) {
     DatabaseAccess database = options().access();
     try (RemoteDatabase source = connect(transport, "--from", from)) {
-      source.requireReachable(); // Before a directory is made for it.
+      // Check the source first, so that a wrong address leaves no new directory behind.
+      source.requireReachable();
       try (Ownership _ = new Ownership(database.directory());
           RestorableStore store = open(database, "An import needs a directory of its own")) {
         copy(source, new LocalDatabase(store, database.directory()));

@@ -36,8 +36,9 @@ final class FirstRelease {
       for (Path file : FileTree.filesOf(directory)) {
         lastWrite = Math.max(lastWrite, modifiedSeconds(file));
       }
-      // That release saved its clock only when it was closed. Later writes are counted from there,
-      // so that copying the directory does not make it younger.
+      // The first release saved its clock only when the database was closed. Add the time from that
+      // save to the last write. Modification times alone would make a copied directory look
+      // recently used.
       long closedAt = RetentionClock.savedSeconds(directory);
       return OptionalLong.of(
           closedAt == 0

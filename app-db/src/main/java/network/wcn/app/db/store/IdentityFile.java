@@ -204,7 +204,7 @@ public final class IdentityFile {
     return new Witnessed(object.required("at").asLong(), operators);
   }
 
-  /** Adds an owner to a the JSON object of an identity file or a backup's manifest. */
+  /** Adds an owner to the JSON object of an identity file or a backup's manifest. */
   public static void putOwner(ObjectNode object, DirectoryOwner owner) {
     object.put("network", owner.network().toString()).put("operator", owner.operator().toString());
   }

@@ -18,7 +18,7 @@ import network.wcn.port.storage.engine.FileTree;
  * replaced by an older copy. It is one line: the format number 1, {@code since}, and {@code new} or
  * {@code used}.
  *
- * @param since the value of the same name in the database's {@link
+ * @param since the time of the latest loss in Unix microseconds, from the database's {@link
  *     network.wcn.domain.keyspace.MissingShards}
  * @param isNew whether the database is {@link ReplicaPhase#NEW}
  */

@@ -90,7 +90,8 @@ public final class MissingShardsFile {
     try {
       return ByteBuffer.wrap(Files.readAllBytes(directory.resolve(SHARDS_FILE))).getLong();
     } catch (IOException | BufferUnderflowException _) {
-      return clock.unixSeconds(); // All shards are missing then, and a rebuild starts now.
+      // Without a readable file, all shards count as missing, and a rebuild starts now.
+      return clock.unixSeconds();
     }
   }
 

@@ -60,7 +60,8 @@ public final class RestoreTarget {
     }
     Path lock = database.resolve(StoreDirectory.LOCK_FILE);
     if (Files.isDirectory(lock)) {
-      FileTree.remove(lock); // A directory cannot be anyone's lock file.
+      // Safe to remove: no process can be using a directory as its lock file.
+      FileTree.remove(lock);
     }
     return StoreDirectory.lock(database);
   }

@@ -381,7 +381,8 @@ public final class LiveSwitch implements AutoCloseable {
     if (last != null) {
       last.reference().close();
       if (last.phase() == Phase.COMPLETE && !last.file().isImport()) {
-        // Our records are outdated. If the SWITCH file were removed, a server would serve them.
+        // The operator has switched to the reference, so our records are outdated. Mark them as
+        // incomplete, or a server would serve them once the SWITCH file is removed.
         local.markIncomplete();
       }
     }

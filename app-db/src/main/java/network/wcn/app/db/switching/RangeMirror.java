@@ -83,7 +83,7 @@ final class RangeMirror {
 
   private void compare(RecordKey key, Optional<StoredRecord> source, Optional<StoredRecord> copy) {
     if (key.namespace().equals(Namespace.OF_NODES)) {
-      return; // These records are metadata of the database that holds them.
+      return; // Skip the nodes' metadata, which describes only the database that holds it.
     }
     source.ifPresent(record -> count(key, record));
     switch (comparison.of(key, source, copy, nowUnixSeconds)) {

@@ -79,7 +79,8 @@ final class PlacementRestoration {
                 return placements(view, probe.view(node.endpoint(), TIMEOUT))
                     .map(reported -> Map.entry(node.slot(), reported));
               } catch (LinkException _) {
-                return Optional.empty(); // A majority is enough.
+                // Skip this node, because only a majority of the operators has to reply.
+                return Optional.empty();
               }
             })
         .forEach(answer -> bySlot.putIfAbsent(answer.getKey(), answer.getValue()));

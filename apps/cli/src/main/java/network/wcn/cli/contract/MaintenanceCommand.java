@@ -27,7 +27,7 @@ public final class MaintenanceCommand extends CommandGroup {
     contract.change(session -> {
       requireMember(contract, session);
       if (session.view().migration().isRunning()) {
-        // The contract itself allows maintenance during a migration.
+        // Checked here, because the contract itself allows maintenance during a migration.
         throw new CommandException(
             "a migration is running, and operators must stay online to copy shards; wait"
                 + " until it has completed (wcn operator migration status)");

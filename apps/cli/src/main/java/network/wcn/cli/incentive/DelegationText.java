@@ -14,7 +14,7 @@ import network.wcn.domain.open.Backing;
 final class DelegationText {
   private DelegationText() {}
 
-  /** Returns text such as {@code fromEpoch epoch 2871 on (Thu 2025-01-09 00:00 UTC)}. */
+  /** Returns text such as {@code from epoch 2871 on (Thu 2025-01-09 00:00 UTC)}. */
   static String fromEpoch(Epoch epoch) {
     return "from epoch " + epoch + " on (" + UtcTime.text(epoch.start()) + ")";
   }

@@ -160,8 +160,8 @@ public final class Transactions {
   }
 
   /**
-   * Proposes the calls. The preview shows them as voters will see them, not as the command
-   * describes them.
+   * Proposes the calls. The preview shows them as the voting stakers will see them, not as the
+   * command describes them.
    */
   private void propose(String description, JsonObject json) {
     OpenCall.Propose proposal = checkedProposal(description);

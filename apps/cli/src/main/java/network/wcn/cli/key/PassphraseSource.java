@@ -72,7 +72,7 @@ final class PassphraseSource {
 
   /** Returns the file's passphrase as earlier releases read it, with any byte order mark. */
   Optional<char[]> verbatim() {
-    // A pipe can be read only once.
+    // Reread only a regular file, because a pipe can be read only once.
     return Optional.ofNullable(file)
         .filter(Files::isRegularFile)
         .map(path -> TextFile.read(path).bytes().toUtf8().strip().toCharArray());

@@ -51,7 +51,7 @@ public final class AdvanceCommand implements Runnable {
       Step step = roster.nextStep(session.openNetwork().holders(roster));
       if (step instanceof Step.Wait(var reason)
           && reason.error() == IncentiveError.MEMBER_LACKS_STAKE) {
-        // A contract before version 5 would admit the candidate instead of refusing.
+        // Refuse here, because a contract before version 5 would admit the candidate.
         throw new IncentiveRefusedException(reason);
       }
       effects.add(RosterText.step(step));

@@ -169,7 +169,7 @@ final class DeletionLoad implements Metrics {
     String kind = labels[labels.length - 1];
     return amount -> {
       if (isUnreachable()) {
-        return; // A link may retry once more before it is closed.
+        return; // The run has ended. Do not count a retry that a link makes before it is closed.
       }
       connectionErrors.merge(kind, amount, Long::sum);
       long _ = consecutiveConnectionErrors.addAndGet(amount);

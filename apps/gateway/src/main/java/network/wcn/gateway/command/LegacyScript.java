@@ -106,7 +106,8 @@ final class LegacyScript {
   }
 
   private Reply runOn(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {
-    // The script's own meter counts the replies of its commands.
+    // Turn off the store's memory accounting, because the script's own meter already counts the
+    // replies of its commands.
     return runWith(
         store.metered(_ -> {}).inLegacyStep(draft),
         Optional.of(new Loaded(record, draft, ofNewField)));

@@ -8,7 +8,10 @@ import network.wcn.port.metrics.Metrics;
 
 /** Counts and times commands. Safe for use by many threads. */
 final class CommandMetrics {
-  /** A script can invent any other code, and each would be a new time series. */
+  /**
+   * The error codes that get their own metric label. All others share one, because a script can
+   * invent codes, and each would be a new time series.
+   */
   private static final Set<String> CODES =
       Set.of(
           "ERR",

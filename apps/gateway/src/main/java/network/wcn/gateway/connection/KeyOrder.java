@@ -51,7 +51,7 @@ final class KeyOrder {
 
     private void follow(List<Turn> earlier) {
       for (Turn other : earlier) {
-        // This is the newest command, so it can only be the last of any followers.
+        // Checking the last follower is enough, because this is the newest command.
         boolean isFollowing = !other.followers.isEmpty() && other.followers.getLast().equals(this);
         if (!isFollowing && other.conflictsWith(this)) {
           other.followers.add(this);

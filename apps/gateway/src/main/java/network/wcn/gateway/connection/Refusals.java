@@ -36,7 +36,7 @@ final class Refusals {
   void record(String command, Reply.Failure error) {
     String text = error.text();
     if (text.startsWith(UNKNOWN)) {
-      // The rest of this reply repeats the client's data.
+      // Log the reply only up to the command's name, because the rest repeats the client's data.
       Matcher name = UNKNOWN_NAME.matcher(text);
       record(command, Unsupported.COMMAND, name.lookingAt() ? name.group() : "ERR unknown command");
     } else {

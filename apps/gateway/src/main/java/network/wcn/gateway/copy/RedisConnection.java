@@ -95,7 +95,7 @@ final class RedisConnection implements AutoCloseable {
         address.credentials().isEmpty()
             ? Stream.of("PING")
             : Stream.concat(Stream.of("AUTH"), address.credentials().stream());
-    // A user without a password need not be allowed to PING.
+    // Ignore NOPERM, because a user without a password may lack the permission to PING.
     if (call(greeting.toArray()) instanceof Reply.Failure(String text)
         && !text.startsWith("NOPERM")) {
       // An "unknown command" error would go on to repeat the password.

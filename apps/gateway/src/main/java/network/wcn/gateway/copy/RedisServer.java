@@ -63,7 +63,8 @@ public final class RedisServer implements AutoCloseable {
     try {
       return attempt(requests);
     } catch (ServerUnavailableException e) {
-      // A server that has never been reached probably has another address or protocol.
+      // Do not retry a server that has never been reached: the address or protocol is probably
+      // wrong.
       if (!hasConnected && e.getCause() != null) {
         throw new CommandException(e.getMessage() + adviceForFirstContact(e), e);
       }

@@ -43,7 +43,8 @@ public final class RedisSource implements Source {
     ServerInfo before = server.info("default");
     requireAllData(before);
     Set<Integer> databases = new TreeSet<>(before.keyCounts().keySet());
-    // INFO may be forbidden, and that of a gateway is only an estimate.
+    // Also try the default databases, because INFO may be forbidden, and a gateway only estimates
+    // its key counts.
     IntStream.range(0, DEFAULT_DATABASES).forEach(databases::add);
     Set<Integer> wanted = onlyDatabase.map(Set::of).orElse(databases);
     long keyCount = wanted.stream().mapToLong(database -> before.keyCount(database).all()).sum();

@@ -16,7 +16,10 @@ import network.wcn.gateway.resp.Reply;
 
 /** Writes to Redis 6.2 or newer, or to Valkey, in pipelines. */
 public final class RedisTarget implements Target {
-  /** Other errors, such as OOM, READONLY and MOVED, would recur for most keys. */
+  /**
+   * The prefixes of errors that affect only one key. Other errors, such as OOM, READONLY and MOVED,
+   * end the copy, because they would recur for most keys.
+   */
   private static final List<String> ERRORS_OF_ONE_KEY = List.of("ERR ", "WRONGTYPE ", "NOPERM ");
 
   /** An upper estimate of what Redis needs for a key or field beside its bytes. */
@@ -67,7 +70,10 @@ public final class RedisTarget implements Target {
     }
   }
 
-  /** Leaves out the strings that would replace a key of another type, as {@code SET} does. */
+  /**
+   * Leaves out each string whose key has another type on the server, because {@code SET} would
+   * silently replace that key.
+   */
   private List<Item> withoutOtherTypes(List<Item> items) {
     Set<Item> refused = new HashSet<>();
     pipeline(
@@ -96,7 +102,7 @@ public final class RedisTarget implements Target {
   private void storeWithoutEviction(List<Item> items, ServerInfo memory) {
     long neededBytes =
         items.stream().mapToLong(item -> item.sizeBytes() + ITEM_OVERHEAD_BYTES).sum();
-    // Its allocator rounds sizes up by as much as a quarter.
+    // Allow a quarter more than is needed, because Redis's allocator rounds sizes up.
     long usedBytes = memory.number("used_memory") - memory.number("mem_not_counted_for_evict");
     if (usedBytes + neededBytes + neededBytes / 4 > memory.number("maxmemory")) {
       throw server.refusal(

@@ -37,7 +37,7 @@ final class Interpreter {
   private Optional<ScriptRun> current = Optional.empty();
 
   /** The memory once all libraries are loaded, and the address of the Lua state in it. */
-  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  @SuppressWarnings("ArrayRecordComponent") // Snapshots are never compared.
   private record Snapshot(int[] memory, int state) {}
 
   /** Takes the place of C's {@code longjmp}. The error itself is on the Lua stack. */

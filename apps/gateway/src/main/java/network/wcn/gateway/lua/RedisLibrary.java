@@ -25,7 +25,7 @@ final class RedisLibrary {
           entry("redis.acl_check_cmd", RedisLibrary::aclCheck),
           entry("redis.replicate_commands", (lua, _) -> push(lua, true)),
           entry("redis.set_repl", (lua, _) -> setRepl(lua)),
-          // The log belongs to the operator, and must not contain users' data.
+          // Discard scripts' log messages, because the operator's log must not contain users' data.
           entry("redis.log", (_, _) -> 0),
           entry("redis.debug", (_, _) -> 0),
           entry("redis.breakpoint", (lua, _) -> push(lua, false)));

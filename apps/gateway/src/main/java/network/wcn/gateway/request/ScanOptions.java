@@ -9,7 +9,10 @@ import network.wcn.domain.Bytes;
  * @param type in lower case
  */
 public record ScanOptions(Glob match, int count, boolean hasValues, Optional<String> type) {
-  /** Redis answers a small hash at once, whatever {@code COUNT} says, and so saves round trips. */
+  /**
+   * A smaller {@code COUNT} is raised to this value, to save round trips. Redis also ignores {@code
+   * COUNT} for a small hash.
+   */
   private static final int MIN_COUNT = 128;
 
   public static ScanOptions read(Arguments arguments, int from) {

@@ -26,7 +26,7 @@ public sealed interface Reply {
   /** No value. */
   enum Nil implements Reply {
     INSTANCE,
-    /** Instead of an array, which RESP2 writes differently. */
+    /** A missing array, which RESP2 encodes differently from a missing string. */
     OF_ARRAY
   }
 

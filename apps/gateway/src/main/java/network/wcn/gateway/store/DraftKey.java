@@ -24,8 +24,9 @@ record DraftKey(KeyDraft draft) implements Key {
   }
 
   /**
-   * A native client gives each field a TTL in whole seconds, and the map none. Such a map expires
-   * with its last field.
+   * Returns when the map expires, or empty if it does not exist. A client that bypasses the gateway
+   * gives each field a TTL in whole seconds, and the map none. Such a map expires with its last
+   * field.
    */
   private Optional<Expiration> expirationOfMap() {
     MapDraft map = draft.map();

@@ -199,7 +199,9 @@ public final class LegacyHash implements Hash {
                   writes.del(at(entry.field()));
                 }));
     if (withString) {
-      last.del(string()); // Even if absent: an earlier failed write could still take effect.
+      // Delete the string even if it is absent, because an earlier failed write could still take
+      // effect.
+      last.del(string());
     }
     if (hadFields.get()) {
       ttl().setNote(last, Expiration.NEVER);

@@ -28,7 +28,8 @@ final class ReservedKey {
     this.unchanged = key;
     this.escaped = Database.FIRST.stored(key);
     this.isAmbiguous = Database.isEncoded(key);
-    // A TTL note never has a note of its own, so this key is free, and listings skip it.
+    // Store the marker where the TTL note of a TTL note would be (see LegacyHashTtl). No such note
+    // exists, so the key is free, and listings skip it.
     this.marker = store.stringAt(Database.ttlOfHash(Database.ttlOfHash(escaped)));
   }
 

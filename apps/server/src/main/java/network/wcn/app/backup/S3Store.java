@@ -44,7 +44,9 @@ record S3Store(S3Settings settings, S3Calls calls) implements BackupStore {
           "deletion of " + name,
           s3 -> s3.deleteObject(in -> in.bucket(settings.bucket()).key(settings.prefix() + name)));
     } catch (IOException e) {
-      if (!S3Calls.isNotFound(e)) { // GCS reports an object that is already gone.
+      // Ignore "not found", which Google Cloud Storage returns for an object that is already
+      // deleted.
+      if (!S3Calls.isNotFound(e)) {
         throw e;
       }
     }

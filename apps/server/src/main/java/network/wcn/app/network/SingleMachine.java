@@ -103,7 +103,7 @@ public final class SingleMachine {
           .filter(machine -> FolderWriter.isFolderOf(folder, machine))
           .findFirst();
     } catch (InputException _) {
-      return Optional.empty(); // The machine runs without the owner's files.
+      return Optional.empty(); // Not an error: a machine can run without the owner's files.
     }
   }
 

@@ -88,7 +88,8 @@ public final class VoterServer {
       throw new StartException("Failed to start the voter", e);
     }
     lifecycle.onClose("voter", voter);
-    // Start only now: the probe's file would make a new directory look foreign.
+    // Start the watchdog after the voter, because its test file would make a new directory look
+    // like another program's.
     disk.start(config.directory());
     ScheduledExecutorService timer =
         Executors.newSingleThreadScheduledExecutor(

@@ -14,7 +14,10 @@ record RedisServers(Workspace place, int basePort) {
   /** Puts the gateway ports between the ports of the first machine and those of the second. */
   private static final int GATEWAY_OFFSET = 90;
 
-  /** A worker of Kvrocks waits for its sync, so only many workers can share syncs. */
+  /**
+   * High, because each Kvrocks worker blocks until its fsync ends, so writes share an fsync only if
+   * they run on different workers.
+   */
   private static final int KVROCKS_WORKERS = 64;
 
   Store startValkey(String program) throws IOException, InterruptedException {

@@ -42,7 +42,7 @@ public class FakeRecordStore implements RecordStore {
   private boolean closed;
 
   /** Opens and locks {@code disk}. Only one store can have it open at a time. */
-  @SuppressWarnings("this-escape") // The disk only stores the reference.
+  @SuppressWarnings("this-escape") // The disk only keeps a reference to this store.
   public FakeRecordStore(FakeDisk disk, WallClock clock) {
     this.disk = disk;
     this.clock = clock;

@@ -359,7 +359,8 @@ public final class GroupCommitter implements AutoCloseable {
       switch (disk.verdictOn(merge.key(), merge.incoming())) {
         case STORE -> admitted.add(merge);
         case SKIP -> {}
-        // Transfers ignore refusals of invalid records, so those must not hide a full disk.
+        // Report a full disk even if another record was invalid, because transfers ignore the
+        // refusal of an invalid record.
         case REFUSE ->
             outcome =
                 failure ->

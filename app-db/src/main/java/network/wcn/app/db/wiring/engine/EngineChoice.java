@@ -44,7 +44,8 @@ public record EngineChoice(String name, StoreEngineProvider.Maker maker) {
   public StoreEngine engine(boolean keepHistory, WallClock clock, Metrics metrics) {
     StoreEngine engine = maker.make(keepHistory, clock, metrics);
     if (!engine.name().equals(name)) {
-      // A backup records its engine's name, so it would be restored with the wrong engine.
+      // The names must match, because a backup records the engine's own name and would otherwise be
+      // restored with the wrong engine.
       throw new InvariantException(
           "the provider of " + name + " made an engine named " + engine.name());
     }
@@ -74,7 +75,7 @@ public record EngineChoice(String name, StoreEngineProvider.Maker maker) {
         }
       }
     } catch (ServiceConfigurationError | LinkageError e) {
-      // Checked even if another engine is chosen, because the class path is wrong.
+      // Report this even if the chosen engine has loaded, because the class path is broken.
       String reason = e.getCause() == null ? e.toString() : e + ": " + e.getCause();
       in.problem(
           VARIABLE,

@@ -191,7 +191,9 @@ public final class DirectService implements RpcService {
           @Override
           public void failed(ReplicaReply.Reason reason) {
             if (isOwn) {
-              call.fail(); // Another node of our operator may be connected to the database.
+              // Fail the call, so that the client can try another node of our operator, which may
+              // be connected to the database.
+              call.fail();
             } else {
               call.answer(StorageCodec.encodeResponse(StorageResponse.of(Refusal.noRoute())));
             }

@@ -72,7 +72,9 @@ public final class WarmUp {
       return; // Nobody calls a node that the contract does not list.
     }
     if (views.view().primary().members().size() == 1 || !awaitMajority()) {
-      return; // No other operator serves clients meanwhile, so a warm-up would only make them wait.
+      // Skip the warm-up: no other operator can serve clients meanwhile, so it would only make them
+      // wait.
+      return;
     }
     Deadline deadline = Deadline.after(adapters.ticker(), TIMEOUT);
     AtomicInteger reads = new AtomicInteger();

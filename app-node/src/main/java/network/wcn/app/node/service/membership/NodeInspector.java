@@ -141,7 +141,7 @@ public final class NodeInspector {
     }
   }
 
-  /** Returns those of a a node's published ports that cannot be reached within 2 s. */
+  /** Returns those of a node's published ports that cannot be reached within 2 s. */
   public List<Integer> closedPorts(ClusterView view, PeerId peer) {
     return view.slotsOfNode(peer).stream()
         .flatMap(slot -> view.nodes(slot).stream())

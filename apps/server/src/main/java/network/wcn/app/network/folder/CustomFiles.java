@@ -98,7 +98,7 @@ record CustomFiles(Path folder, Map<String, SettingsText> generated) {
 
   private void writeSetting(String file, String name, Optional<String> value) throws IOException {
     if (file.equals("voter.env") && !generated.containsKey(file)) {
-      return; // The file would make the machine start a voter.
+      return; // Do not create voter.env, because the machine would then start a voter.
     }
     update(
         file,

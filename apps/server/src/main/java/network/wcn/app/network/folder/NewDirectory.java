@@ -56,7 +56,8 @@ public final class NewDirectory implements Closeable {
       throws IOException {
     Path path = directory.path();
     if (!isUnfinished(path)) {
-      conflictCheck.run(); // A directory that is refused stays untouched.
+      // Check before creating anything, so that a refused directory stays untouched.
+      conflictCheck.run();
     }
     SecretFolder.create(path);
     ProcessLock lock =

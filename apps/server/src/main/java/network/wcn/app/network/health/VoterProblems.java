@@ -61,7 +61,7 @@ public record VoterProblems(NetworkPlan plan, VoterTable table, List<MachineHeal
           "the voters have no network; run wcn admin import (docs/operate/recovery.md#restore-the-voters)");
     }
     if (hasMajorityOutOfReach()) {
-      // The advice to restore the voters would be wrong here.
+      // Omit the usual advice to restore the voters, because they still have a majority.
       return Stream.concat(
               Stream.of(
                   "the machines say that the voters have a majority, but no majority is reachable from here"),

@@ -134,8 +134,8 @@ public final class MachineServer {
             () -> database.start(databaseServer::start),
             Thread.ofPlatform().name("start-database")::start);
     try {
-      // After a crash, DataGuard would take a bootstrapped network without a database for data
-      // loss.
+      // Start the database before the voter bootstraps. Otherwise a crash could leave a
+      // bootstrapped network without a database, which DataGuard would mistake for data loss.
       if (bootstrapGuard.hasGenesis()) {
         await(databaseStart);
       }

@@ -99,7 +99,10 @@ final class ReadyNotice {
             listener.address().getPort());
   }
 
-  /** Only the folder of a single machine has a client's file. */
+  /**
+   * Suggests a write if the folder has a {@code client.json}, as in a network of one machine.
+   * Otherwise suggests {@code doctor}.
+   */
   private String commandToTry() {
     String wcn = ShellWords.quotedIfNeeded(System.getProperty("wcn.command", "wcn"));
     Path folder = settings.folder().path().toAbsolutePath().normalize();

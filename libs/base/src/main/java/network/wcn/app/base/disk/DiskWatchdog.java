@@ -129,7 +129,9 @@ public final class DiskWatchdog implements DiskCalls, AutoCloseable {
     long sinceLastNanos = ticker.nanos() - lastCheckNanos;
     lastCheckNanos += sinceLastNanos;
     if (sinceLastNanos > MAX_CHECK_GAP.toNanos()) {
-      return; // The whole process was paused, so its calls have had no time to return.
+      // This check is late, so the whole process was paused. Skip it, because the disk calls have
+      // had no time to return.
+      return;
     }
     Optional<Call> stalled = oldest().filter(call -> ageOf(call).compareTo(NOT_READY_AFTER) >= 0);
     if (stalled.isPresent() == isStalled) {

@@ -51,7 +51,8 @@ public final class ScratchDirectory implements Closeable {
 
   private void removeIfAbandoned(Path other) {
     try {
-      // A directory with nothing but the lock file may be about to be locked.
+      // Keep a directory that is empty or holds only the lock file, because another command may
+      // have just created it and be about to lock it.
       if (Files.isDirectory(other, LinkOption.NOFOLLOW_LINKS)
           && Files.getOwner(other, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(path))
           && !List.of(LOCK_FILE).containsAll(FileTree.namesIn(other))) {

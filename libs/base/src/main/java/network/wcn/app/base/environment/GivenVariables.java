@@ -77,7 +77,7 @@ public final class GivenVariables {
   /**
    * Returns a variable of this process, for commands that need only a few.
    *
-   * @throws ConfigurationException if a a settings file is invalid
+   * @throws ConfigurationException if a settings file is invalid
    */
   public static @Nullable String lookUp(String name) {
     GivenVariables given = ProcessHolder.VARIABLES;

@@ -33,7 +33,8 @@ public final class KnownAddresses {
     try {
       return NetworkInterface.networkInterfaces().flatMap(NetworkInterface::inetAddresses);
     } catch (SocketException _) {
-      return Stream.empty(); // Weakens the key check, and the user is told so.
+      // Continue without local addresses. The check of the cluster key then has less evidence.
+      return Stream.empty();
     }
   }
 }

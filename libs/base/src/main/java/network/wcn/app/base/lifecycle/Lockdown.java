@@ -57,7 +57,9 @@ public record Lockdown(Path file) {
     try {
       Files.writeString(file, reason + "\n");
     } catch (IOException e) {
-      if (!isOn()) { // On a full disk the file stays empty, and that is enough.
+      // Ignore the failure if the file exists. On a full disk it stays empty, which still stops the
+      // servers.
+      if (!isOn()) {
         throw e;
       }
     }

@@ -24,7 +24,8 @@ final class CgroupLimit {
     try {
       return lowestLimit(process);
     } catch (InvalidPathException _) {
-      return OptionalLong.empty(); // A group's name does not fit the locale.
+      // The control group's name cannot be encoded as a path in this locale.
+      return OptionalLong.empty();
     }
   }
 

@@ -26,7 +26,10 @@ public final class RealMemoryBreaker implements MemoryBreaker {
   private static final double MAX_HEAP_SHARE = 0.7;
   private static final double MAX_LIVE_HEAP_SHARE = 0.6;
 
-  /** The rest is for mapped code, socket buffers and messages that are already admitted. */
+  /**
+   * The share of the total budget that heap and native memory may use. The rest is for mapped code,
+   * socket buffers and messages that are already admitted.
+   */
   private static final double MAX_TOTAL_SHARE = 0.85;
 
   private static final int OPEN_TIME_PER_COLLECTION_TIME = 4;
