@@ -98,7 +98,7 @@ final class DamagedTable {
     }
   }
 
-  /** Returns whether this is an intact data block. */
+  /** Emits the block's rows. Returns false if it is damaged or not a data block. */
   private boolean readData(TableBlock.Handle handle) {
     List<TableBlock.Entry> entries;
     try {

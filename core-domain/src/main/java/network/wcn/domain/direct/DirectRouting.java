@@ -21,6 +21,7 @@ import network.wcn.domain.routing.Routes;
  * coordinator if
  *
  * <ul>
+ *   <li>it is a TTL change or an extension, or exceeds the request limits;
  *   <li>a replica does not support direct calls, since that replica would miss every write;
  *   <li>the reachable replicas do not form a quorum;
  *   <li>the time is unknown: fewer than two operators have reported it, or only two that disagree;

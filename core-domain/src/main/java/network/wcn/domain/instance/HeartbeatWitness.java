@@ -27,15 +27,16 @@ import network.wcn.domain.membership.Migration;
  * <p>What another operator (a <em>witness</em>) reports about ours counts only if the witness holds
  * shards, and only once enough witnesses agree to form a quorum with our operator: two with five
  * replicas, or one with three. A network with verified namespaces expects Byzantine operators, so
- * with five replicas it also requires a third of its members.
+ * with five replicas at least a third of the keyspace's operators must also agree.
  *
  * <p>The memory survives a restart of the node: each {@link OwnershipCheck} sends it to the
  * database, which stores it in its directory, and each reply returns it.
  *
  * <p>After an outage, a database that was restored from a snapshot may start first and reach no
- * witness. That does no harm while there is no quorum. Nodes that start later send their heartbeats
- * to its node, and {@linkplain OwnershipCheck.Purpose#afterWaiting delay serving} while the
- * restored database {@linkplain HeartbeatResponse#mayBeOutdated may be outdated}.
+ * witness. That does no harm while there is no quorum. Nodes that start later send the heartbeats
+ * that they remember to the restored operator's node, and {@linkplain
+ * OwnershipCheck.Purpose#afterWaiting delay serving} while the restored database {@linkplain
+ * HeartbeatResponse#mayBeOutdated may be outdated}.
  *
  * <p>Not thread-safe. Times come from a monotonic clock.
  */
@@ -167,8 +168,9 @@ public final class HeartbeatWitness {
   }
 
   /**
-   * Returns whether the database has yet to compare {@code heartbeat}. Heartbeats of the current
-   * run are excluded, because the operator's other nodes keep producing them.
+   * Returns whether {@code heartbeat} is newer than those of the last ownership check, and so may
+   * show that our database is outdated. Heartbeats of the current run are excluded, because the
+   * operator's other nodes keep producing them.
    */
   private boolean isUnchecked(Heartbeat heartbeat) {
     return databaseRun.isPresent()

@@ -39,7 +39,10 @@ public record Refusal(Code code, Optional<String> message) {
     NOT_READY(NETWORK_PREFIX + "the database has not accepted this node"),
     /** A database has restarted since it accepted the node. */
     OTHER_RUN(NETWORK_PREFIX + "the database has restarted"),
-    /** A database has changed nothing, and leaves the request to the coordinator. */
+    /**
+     * The database did not decide the request itself, and changed nothing. The coordinator must run
+     * the Paxos rounds.
+     */
     DECLINED(INVALID_PREFIX + "this is a request for a coordinator"),
     /** A write has lost to a version in the future. */
     FUTURE_VERSION(

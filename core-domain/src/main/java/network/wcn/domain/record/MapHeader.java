@@ -37,8 +37,9 @@ public record MapHeader(
   private static final int TTL_CHANGE_BYTES = 2 * (EXPIRATION_BYTES + Long.BYTES);
 
   /**
-   * Changes the expiration of a map's fields, except those whose own TTL ends sooner. Several changes may follow
-   * each other before a replica has stored the result of the first, so {@code since} and {@code original} record the state before the first change.
+   * Changes the expiration of a map's fields, except those whose own TTL ends sooner. Several
+   * changes may follow each other before a replica has stored the result of the first, so {@code
+   * since} and {@code original} record the state before the first change.
    *
    * @param target the fields' new expiration. It is marked as a default TTL, so that the next
    *     change recognizes these fields
@@ -55,12 +56,12 @@ public record MapHeader(
       }
       Expiration fieldExpiration = field.expiration();
       if (fieldExpiration.isExact()) {
-// Replace an exact TTL if it came from the map, or if it outlasts the new one.
-return fieldExpiration.unixMillis() == original.unixMillis()
+        // Replace an exact TTL if it came from the map, or if it outlasts the new one.
+        return fieldExpiration.unixMillis() == original.unixMillis()
             || fieldExpiration.compareTo(target) > 0;
       }
       // Replace any other TTL, but do not revive a field that had already expired.
-boolean followsMapTtl = fieldExpiration.isDefault() || since.isAfter(field.version());
+      boolean followsMapTtl = fieldExpiration.isDefault() || since.isAfter(field.version());
       return !fieldExpiration.isPast((followsMapTtl ? since : version).unixSeconds());
     }
   }

@@ -61,7 +61,7 @@ public final class VerifiedCoordination {
     ANSWERED
   }
 
-  /** The phases of the delay of write-backs while read replies are outstanding, in order. */
+  /** The states of the timer that delays write-backs while read replies are outstanding. */
   private enum WriteBack {
     /** No write-back has had to wait yet. */
     TIMER_NOT_STARTED,

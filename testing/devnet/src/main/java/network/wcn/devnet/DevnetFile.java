@@ -313,10 +313,10 @@ public record DevnetFile(
   }
 
   /**
-   * Returns a copy with the servers and the staking account of an operator that has not applied
-   * yet.
+   * Returns a copy with the servers and the staking account of an operator that has not yet applied
+   * to join the open network.
    */
-  DevnetFile withStranger(Operator operator, String stakingKey) {
+  DevnetFile withProspectiveOperator(Operator operator, String stakingKey) {
     DevnetFile extended = withOperator(operators.size() + 1, operator);
     return new DevnetFile(
         chain,

@@ -46,7 +46,8 @@ final class StrangerCommand implements Runnable {
     String stakingKey = DevnetIncentives.newKey();
     fund(before, DevnetIncentives.account(stakingKey), OperatorId.parse(operator.id()));
     List<String> apply = applyCommand(devnet, number, operator);
-    DevnetFile file = devnet.network().update(old -> old.withStranger(operator, stakingKey));
+    DevnetFile file =
+        devnet.network().update(old -> old.withProspectiveOperator(operator, stakingKey));
     directoryOption.printText("starting the servers of operator " + number);
     devnet.start(file.namesOf(number));
     directoryOption.answer(

@@ -43,7 +43,7 @@ final class SwitchCommand implements Runnable {
       throw where.wrongUsage("the reference has only databases and nodes, no " + name);
     }
     DevnetFile.Server server = devnet.network().read().find(name).server();
-    // Checked first, so that a wrong directory stops nothing.
+    // Check the directory of the reference's programs before any server is stopped.
     ReferenceServers choice =
         programs
             .applyTo(devnet.network().referenceServers())

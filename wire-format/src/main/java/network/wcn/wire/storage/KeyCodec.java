@@ -26,8 +26,8 @@ import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * Encodes atomic reads and updates of a key, and the replicas' answers. The key itself is in the
- * {@code get_exp} that carries the request.
+ * Encodes atomic reads and updates of a key, and the replicas' answers. These requests travel as
+ * the trailer of a {@code get_exp}, which already contains the key.
  *
  * @see "docs/internals/protocol.md#atomic-keys"
  */
@@ -62,7 +62,7 @@ final class KeyCodec {
         key,
         boundedList(in, PostcardReader::bytes),
         in.bool(),
-        in.variant(KeySelection.MAX_MAP_FIELDS + 2),
+        readCount(in, KeySelection.MAX_MAP_FIELDS + 1),
         in.bool());
   }
 
@@ -71,10 +71,15 @@ final class KeyCodec {
    */
   private static <T> List<T> boundedList(PostcardReader in, Function<PostcardReader, T> element) {
     List<T> elements = new ArrayList<>();
-    for (int left = in.variant(KeySelection.MAX_NAMED_FIELDS + 2); left > 0; left--) {
+    // The longest list has all named fields and the key's single record.
+    for (int left = readCount(in, KeySelection.MAX_NAMED_FIELDS + 1); left > 0; left--) {
       elements.add(element.apply(in));
     }
     return elements;
+  }
+
+  private static int readCount(PostcardReader in, int max) {
+    return in.variant(max + 1);
   }
 
   static void writeUpdate(PostcardWriter out, Operation.UpdateKey update) {

@@ -137,8 +137,8 @@ final class LmdbSweep {
         return cursor.first();
       }
       boolean found = cursor.get(tables.key(lastKey), GetOp.MDB_SET_RANGE);
-      boolean hasChecksums = found && Arrays.equals(LmdbExport.bytes(cursor.key()), lastKey);
-      return hasChecksums ? cursor.next() : found;
+      boolean isAtLastKey = found && Arrays.equals(LmdbExport.bytes(cursor.key()), lastKey);
+      return isAtLastKey ? cursor.next() : found;
     }
 
     private void sweep(RowKey key, ByteBuffer value) {

@@ -18,7 +18,10 @@ record LmdbTable(RowTable content, boolean hasChecksums, Dbi<ByteBuffer> rows) {
     return (hasChecksums ? "checked-" : "") + content.text();
   }
 
-  /** Returns what is in the table {@code name}, if that is a table of this format. */
+  /**
+   * Returns whether the table {@code name} holds records or fields, or empty if it belongs to
+   * another format.
+   */
   static Optional<RowTable> content(String name, boolean hasChecksums) {
     return Arrays.stream(RowTable.values())
         .filter(content -> name(content, hasChecksums).equals(name))

@@ -106,7 +106,7 @@ public final class RaftClusterContract implements ClusterContract {
   }
 
   /**
-   * Returns the status of the first voter that has a majority.
+   * Returns one voter's status, after checking that the voters have a quorum.
    *
    * @throws ChainException if there is none
    */

@@ -56,6 +56,7 @@ public final class BackupDirectory {
     try {
       FileTree.createDirectories(absolute);
       BackupDirectory opened = new BackupDirectory(absolute);
+      // Fail early on errors such as missing permissions. A full or read-only disk is tolerated.
       boolean _ = opened.acceptsFiles();
       if (FileReaders.isWorldReadable(absolute)) {
         log.atWarn()

@@ -132,7 +132,8 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
     if (budget.writableBytes() < 0) {
       faults.raise(Unready.DISK_FULL, reserve.diskFullException());
     }
-    boolean isFull = budget.writableBytes() < 0 || budget.freeAfterFlushBytes() < MIN_FREE_BYTES_TO_RESUME;
+    boolean isFull =
+        budget.writableBytes() < 0 || budget.freeAfterFlushBytes() < MIN_FREE_BYTES_TO_RESUME;
     if (isFull
         && faults.isActive(Unready.DISK_FULL)
         && usable > measurement.use().unflushedBytes()) {

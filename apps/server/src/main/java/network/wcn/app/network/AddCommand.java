@@ -86,7 +86,7 @@ final class AddCommand implements Callable<Integer> {
     if (!unreachable.isEmpty()) {
       options.instruct(instructions.start(plan, unreachable));
     }
-    options.instruct(instructions.changeVotes(before, plan));
+    options.instruct(instructions.describeVoterChanges(before, plan));
     rollout.awaitReady(adding);
     options.await(voters::step);
     int count = rollout.moveData(replicas);

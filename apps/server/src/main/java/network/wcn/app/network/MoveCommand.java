@@ -89,7 +89,7 @@ final class MoveCommand implements Callable<Integer> {
     renameFolders(local);
     options.directory().save(plan);
     if (local.machines().getFirst().isOnLoopback() && !plan.machines().getFirst().isOnLoopback()) {
-      options.instruct(new Instructions(options.directory()).describeOpened(plan));
+      options.instruct(new Instructions(options.directory()).describeMoveOffLoopback(plan));
     }
     options.instruct(new Instructions(options.directory()).restart(plan, plan.remainingMachines()));
     options.await(() ->

@@ -65,7 +65,7 @@ final class RemoveCommand implements Callable<Integer> {
     NetworkPlan plan = marked.withVotersChosen();
     NetworkDirectory directory = options.directory();
     network.saveMachines(plan);
-    options.instruct(new Instructions(directory).changeVotes(before, plan));
+    options.instruct(new Instructions(directory).describeVoterChanges(before, plan));
 
     Rollout rollout = new Rollout(plan, network, options);
     rollout.abortMigrationToLeavers();

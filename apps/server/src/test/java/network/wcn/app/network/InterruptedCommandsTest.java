@@ -182,7 +182,8 @@ class InterruptedCommandsTest {
     NetworkPlan before = new NetworkDirectory(outdated).read();
     Machine machine = before.machines().getFirst();
 
-    assertRepeatable(outdated, before.withSiteAndKeys(machine, Site.of("192.0.2.1"), machine.keys()));
+    assertRepeatable(
+        outdated, before.withSiteAndKeys(machine, Site.of("192.0.2.1"), machine.keys()));
   }
 
   private void assertRepeatable(Path outdated, NetworkPlan network) throws IOException {

@@ -25,9 +25,9 @@ import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
- * Checks and sends operations. Before it uses a record, it settles this client's compare-and-set
- * requests for that record whose outcome is unknown. Its futures complete on threads of the
- * transport.
+ * Checks and sends operations. If an earlier compare-and-set by this client has an unknown outcome,
+ * it is settled (completed, or cancelled for good) before the record is used again. Its futures
+ * complete on threads of the transport.
  */
 public final class OperationSender {
   private final OperationRunner runner;
@@ -60,7 +60,8 @@ public final class OperationSender {
   /**
    * Sends as many parts as fit in one call, then sends the unanswered parts individually.
    *
-   * @param refine adjusts a part's answer before it is used to decide whether the second stage runs
+   * @param refine adjusts a part's answer before it is used to decide whether the parts after
+   *     {@link Operation.Batch#firstCount} run
    * @throws OperationException if a part is invalid
    */
   public CompletableFuture<List<Answer>> runBatch(
@@ -148,7 +149,7 @@ public final class OperationSender {
         : Batch.run(
                 List.copyOf(open),
                 runner.maxInFlight(),
-                each -> settle(each).exceptionallyCompose(OperationSender::unlessDiskIsFull))
+                each -> settle(each).exceptionallyCompose(OperationSender::ignoreDiskFull))
             .thenCompose(unused -> runner.begin().apply(operation));
   }
 
@@ -156,7 +157,7 @@ public final class OperationSender {
    * Ignores a failure to settle that a full disk caused. Reads must still work, because they are
    * needed to delete records and free space.
    */
-  private static CompletableFuture<Boolean> unlessDiskIsFull(Throwable failure) {
+  private static CompletableFuture<Boolean> ignoreDiskFull(Throwable failure) {
     return isDiskFull(failure)
         ? CompletableFuture.completedFuture(false)
         : CompletableFuture.failedFuture(failure);

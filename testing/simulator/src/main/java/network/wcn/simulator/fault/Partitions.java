@@ -79,7 +79,7 @@ public final class Partitions {
   private void read(SimulatedNode node, Operation read, int attempt) {
     node.coordinate(
         read,
-        /* hasWaited= */ false,
+        /* wasQueued= */ false,
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)) {
             if (attempt == MAX_ATTEMPTS) {

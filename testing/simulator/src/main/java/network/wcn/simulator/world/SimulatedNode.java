@@ -188,7 +188,8 @@ public final class SimulatedNode {
   }
 
   /**
-   * Returns the real owner of the nodes that slot {@code replica} lists, since an operator may list another's nodes. Empty if none is usable.
+   * Returns the real owner of the nodes that slot {@code replica} lists, since an operator may list
+   * another's nodes. Empty if none is usable.
    */
   public OptionalInt nodeOwnerOf(int replica) {
     boolean hasUsableNodes =

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Applies {@link FutureVersions} to committed writes. Used only by the committer's thread.
  *
  * <p>To notice that the clock was set back across a restart, it keeps the latest time of any write
- * in a file, as decimal Unix seconds. The file is not synced. If it is lost, versions that are more than three minutes ahead are still detected.
+ * in a file, as decimal Unix seconds. The file is not synced. If it is lost, versions that are more
+ * than three minutes ahead are still detected.
  */
 @Singleton
 public final class FutureVersionCheck {

@@ -78,7 +78,8 @@ public final class HeartbeatExchange implements AutoCloseable {
 
   /**
    * Whether the startup wait has ended. Until then, the node delays using its database while a peer
-   * reports that the peer's own database may be outdated, because the two could form a quorum that lacks writes. Later reports cause no delay.
+   * reports that the peer's own database may be outdated, because the two could form a quorum that
+   * lacks writes. Later reports cause no delay.
    */
   @GuardedBy("this")
   private boolean isStartupWaitOver;

@@ -27,7 +27,10 @@ public interface OperatorLinks extends Routes<RpcLink> {
     operator(slot).call(method, request, deadline, listener);
   }
 
-  /** Returns whether the operator's entry in the view lists nodes that this node does not accept as that operator's. */
+  /**
+   * Returns whether the operator's entry in the view lists nodes that this node does not accept as
+   * that operator's.
+   */
   default boolean listsForeignNodes(int slot) {
     return false;
   }

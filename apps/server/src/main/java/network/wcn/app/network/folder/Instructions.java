@@ -108,7 +108,7 @@ public record Instructions(NetworkDirectory directory) {
    * Returns what changes for the users of relay and gateway when machines move off loopback
    * addresses.
    */
-  public List<String> describeOpened(NetworkPlan plan) {
+  public List<String> describeMoveOffLoopback(NetworkPlan plan) {
     return plan.services().stream()
         .map(service ->
             "The %1$s will listen on all addresses, %2$s %1$s.env."
@@ -122,7 +122,7 @@ public record Instructions(NetworkDirectory directory) {
   }
 
   /** Returns what to do on running machines that become or stop being voters. */
-  public List<String> changeVotes(NetworkPlan before, NetworkPlan after) {
+  public List<String> describeVoterChanges(NetworkPlan before, NetworkPlan after) {
     List<String> lines = new ArrayList<>();
     for (Machine machine : after.remainingMachines()) {
       boolean changesRole =

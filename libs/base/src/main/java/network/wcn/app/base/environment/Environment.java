@@ -211,7 +211,8 @@ public final class Environment {
     } catch (WrongValueException e) {
       throw leftover.map(WrongValueException::new).orElse(e);
     }
-    // Any text is a valid path or password, so their parsers cannot detect the quotes, comments or line endings that Docker, systemd or a shell leave.
+    // Any text is a valid path or password, so their parsers cannot detect the quotes, comments or
+    // line endings that Docker, systemd or a shell leave.
     if (leftover.isPresent() && (value instanceof Path || type.secret())) {
       throw new WrongValueException(leftover.get());
     }
@@ -246,8 +247,9 @@ public final class Environment {
   }
 
   /**
-   * Rejects a path if its literal text, before {@code ~} and comments are processed, names a different file that exists. That happens when another
-   * parser did not expand a tilde or strip a comment, and the data may be there.
+   * Rejects a path if its literal text, before {@code ~} and comments are processed, names a
+   * different file that exists. That happens when another parser did not expand a tilde or strip a
+   * comment, and the data may be there.
    */
   private static void requireUnambiguous(Path path, String verbatim) {
     try {

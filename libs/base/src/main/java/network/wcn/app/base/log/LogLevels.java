@@ -29,7 +29,10 @@ public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targe
   /** The value of that property for commands, which print warnings instead of a log. */
   private static final String CLI_MODE = "command";
 
-  /** The levels in CLI mode. QUIC warnings are hidden, because they concern OS tuning that only servers need. */
+  /**
+   * The levels in CLI mode. QUIC warnings are hidden, because they concern OS tuning that only
+   * servers need.
+   */
   static final String COMMAND_LEVELS = "off,network.wcn=warn,network.wcn.adapter.quic=error";
 
   /**
