@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ final class CountedNetwork implements AutoCloseable {
    * longer.
    */
   private static final Duration MIN_LOAD_TIME = Duration.ofMillis(1_100);
+
+  /** Background scans allocate megabytes in bursts. The median of short windows leaves them out. */
+  private static final int WINDOW_OPERATIONS = 100;
 
   /** The work of all machines for one operation. The last three are calls of RocksDB. */
   record Counts(
@@ -120,9 +124,15 @@ final class CountedNetwork implements AutoCloseable {
     int _ = run(command, valueBytes, 1);
     List<PrometheusText> before = metrics();
     Map<Path, Long> wakeUpsBefore = wakeUps();
-    long bytesBefore = allocatedBytes();
-    double operations = run(command, valueBytes, minOperations);
-    long bytes = allocatedBytes() - bytesBefore;
+    List<Long> bytesByWindow = new ArrayList<>();
+    Deadline end = Deadline.after(Ticker.system(), MIN_LOAD_TIME);
+    while (bytesByWindow.size() * WINDOW_OPERATIONS < minOperations
+        || !end.hasPassed(Ticker.system())) {
+      bytesByWindow.add(allocatedInWindow(command, valueBytes));
+    }
+    Collections.sort(bytesByWindow);
+    double medianBytes = bytesByWindow.get(bytesByWindow.size() / 2).doubleValue();
+    double operations = (double) bytesByWindow.size() * WINDOW_OPERATIONS;
     long wakeUps =
         wakeUps().entrySet().stream()
             .mapToLong(
@@ -131,11 +141,19 @@ final class CountedNetwork implements AutoCloseable {
     List<PrometheusText> after = metrics();
     ToDoubleFunction<String> calls = name -> (sum(after, name) - sum(before, name)) / operations;
     return new Counts(
-        bytes / operations,
+        medianBytes / WINDOW_OPERATIONS,
         wakeUps / operations,
         calls.applyAsDouble("wcn_rocksdb_number_keys_read"),
         calls.applyAsDouble("wcn_rocksdb_number_db_seek"),
         calls.applyAsDouble("wcn_rocksdb_write_self"));
+  }
+
+  private long allocatedInWindow(CountedCommand command, int valueBytes) throws IOException {
+    long before = allocatedBytes();
+    for (int i = 0; i < WINDOW_OPERATIONS; i++) {
+      send(command, valueBytes, 1);
+    }
+    return allocatedBytes() - before;
   }
 
   /** Counts the system calls per operation with strace, which slows the servers down. */
@@ -199,6 +217,9 @@ final class CountedNetwork implements AutoCloseable {
   public void close() throws IOException {
     try (place) {
       gateway.close();
+      for (CountedServer server : servers) {
+        server.close();
+      }
     }
   }
 }

@@ -21,21 +21,21 @@ import network.wcn.app.base.metrics.PrometheusText;
 /**
  * Reads the counters of one running {@code wcn server} from the JVM, the kernel and its metrics.
  */
-final class CountedServer {
+final class CountedServer implements AutoCloseable {
   private static final Pattern WAITS = Pattern.compile("(?m)^voluntary_ctxt_switches:\\s*(\\d+)");
 
   private final long pid;
   private final int metricsPort;
+  private final JMXConnector connector;
   private final ThreadMXBean threads;
 
-  /** Attaches to the server. The connection ends with its process. */
   @SuppressWarnings("BanJNDI") // The address comes from the test's own child process.
   CountedServer(long pid, int metricsPort) throws IOException, AttachNotSupportedException {
     this.pid = pid;
     this.metricsPort = metricsPort;
     VirtualMachine jvm = VirtualMachine.attach(Long.toString(pid));
     try {
-      JMXConnector connector =
+      this.connector =
           JMXConnectorFactory.connect(new JMXServiceURL(jvm.startLocalManagementAgent()));
       this.threads =
           ManagementFactory.getPlatformMXBean(
@@ -77,5 +77,10 @@ final class CountedServer {
             .orElseThrow()
             .body()
             .toUtf8());
+  }
+
+  @Override
+  public void close() throws IOException {
+    connector.close();
   }
 }

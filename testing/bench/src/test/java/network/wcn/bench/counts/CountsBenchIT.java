@@ -1,11 +1,7 @@
 package network.wcn.bench.counts;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import network.wcn.devnet.ProjectDirectory;
@@ -26,7 +22,6 @@ class CountsBenchIT {
   private static final Duration WARM_UP_PER_MACHINE =
       Duration.ofSeconds(Long.getLong("wcn.warmup", 40));
   private static final int OPERATIONS = 2_000;
-  private static final int SAMPLES = 3;
 
   /**
    * The growth of allocation with values that are this much larger shows how often they are copied.
@@ -43,9 +38,9 @@ class CountsBenchIT {
       System.out.println(
           "command    bytes  copies  system calls  wake-ups  lookups  seeks  writes");
       for (CountedCommand command : CountedCommand.values()) {
-        CountedNetwork.Counts usual = quietestSample(network, command, command.usualValueBytes);
+        CountedNetwork.Counts usual = network.count(command, command.usualValueBytes, OPERATIONS);
         CountedNetwork.Counts larger =
-            quietestSample(network, command, command.usualValueBytes + EXTRA_VALUE_BYTES);
+            network.count(command, command.usualValueBytes + EXTRA_VALUE_BYTES, OPERATIONS);
         System.out.printf(
             "%-7s %8.0f %7.1f %13.1f %9.1f %8.1f %6.1f %7.1f%n",
             command,
@@ -60,17 +55,6 @@ class CountsBenchIT {
             usual.writes());
       }
     }
-  }
-
-  /** Returns the sample with the least background work. */
-  private static CountedNetwork.Counts quietestSample(
-      CountedNetwork network, CountedCommand command, int valueBytes) throws IOException {
-    List<CountedNetwork.Counts> samples = new ArrayList<>();
-    while (samples.size() < SAMPLES) {
-      samples.add(network.count(command, valueBytes, OPERATIONS));
-    }
-    return Collections.min(
-        samples, Comparator.comparingDouble(CountedNetwork.Counts::allocatedBytes));
   }
 
   private static ProcessBuilder wcn(List<String> arguments) {
