@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.InvariantException;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
@@ -206,6 +207,9 @@ public record KeyLog(
 
   /** Returns the log after {@code request} was applied. */
   KeyLog afterWrites(Operation.UpdateKey request, Map<RecordKey, StoredRecord> newWrites) {
+    if (newWrites.isEmpty()) {
+      throw new InvariantException("an applied update has no writes");
+    }
     RecordVersion written = RecordVersion.NONE;
     for (StoredRecord write : newWrites.values()) {
       RecordVersion version = write.header().version();
