@@ -47,9 +47,8 @@ final class ParallelLookups implements AutoCloseable {
    */
   MergeBatch.Stored<RowKey> prefetch(List<RowKey> keys) {
     boolean isOnDisk =
-        keys.size() >= SAMPLE_INTERVAL
-            && IntStream.range(0, keys.size() / SAMPLE_INTERVAL)
-                .anyMatch(sample -> needsDisk.test(keys.get(sample * SAMPLE_INTERVAL)));
+        IntStream.range(0, keys.size() / SAMPLE_INTERVAL)
+            .anyMatch(sample -> needsDisk.test(keys.get(sample * SAMPLE_INTERVAL)));
     if (!isOnDisk) {
       return stored;
     }

@@ -2,8 +2,6 @@ package network.wcn.adapter.rocksdb;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -13,7 +11,6 @@ import java.util.function.IntConsumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
@@ -49,8 +46,6 @@ import org.rocksdb.WriteBatch;
  * <p>Close every store before the process ends; {@link OpenStores} closes any that are left open.
  */
 public final class RocksRecordStore implements CopyableStore {
-  /** Longer keys are refused, although RocksDB itself accepts up to 4 GiB. */
-  private static final int MAX_KEY_BYTES = 8 << 20;
 
   private static final int EMPTY_BATCH_BYTES = 12;
   private static final byte[] PROBE = "probe".getBytes(StandardCharsets.US_ASCII);
@@ -60,7 +55,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final RocksOptions options;
   private final Rows rows;
   private final Rows cachedRows;
-  private final ParallelLookups lookups;
+  private final BatchMerger merger;
   private final Optional<RecordReader> cached = Optional.of(new CachedRecords());
   private final RocksMetrics metrics;
   private final TableFiles files;
@@ -81,7 +76,7 @@ public final class RocksRecordStore implements CopyableStore {
     options = open.options();
     rows = new Rows(database, options.point(), open.families());
     cachedRows = new Rows(database, options.cached(), open.families());
-    lookups = new ParallelLookups(rows, cachedRows::needsDisk);
+    merger = new BatchMerger(rows, cachedRows::needsDisk, bounds);
     metrics = new RocksMetrics(open, rows);
     files = new TableFiles(database, rows);
     space = new CompactionSpace(open, metrics);
@@ -107,7 +102,7 @@ public final class RocksRecordStore implements CopyableStore {
 
   @Override
   public int longestKeyBytes() {
-    return MAX_KEY_BYTES;
+    return BatchMerger.MAX_KEY_BYTES;
   }
 
   /** An operation during which the database must stay open. */
@@ -234,33 +229,8 @@ public final class RocksRecordStore implements CopyableStore {
         "writing a batch",
         batch -> {
           raiseFormatFor(merges);
-          return merge(merges, batch);
+          return merger.merge(merges, batch);
         });
-  }
-
-  /** Adds the rows that {@code merges} change to {@code batch}. */
-  private List<MergeResult> merge(List<Merge> merges, WriteBatch batch) {
-    List<RowKey> keys = new ArrayList<>(merges.size());
-    merges.forEach(merge -> keys.add(RowKey.of(merge.key())));
-    BitSet newest = bounds.beginBatch(merges, keys);
-    List<RowKey> toLookUp = new ArrayList<>();
-    for (int i = newest.nextClearBit(0); i < keys.size(); i = newest.nextClearBit(i + 1)) {
-      toLookUp.add(keys.get(i));
-    }
-    MergeBatch<RowKey> merged = new MergeBatch<>(lookups.prefetch(toLookUp));
-    List<MergeResult> results = new ArrayList<>(merges.size());
-    for (int i = 0; i < merges.size(); i++) {
-      Merge merge = merges.get(i);
-      if (merge.key().sizeBytes() > MAX_KEY_BYTES) {
-        results.add(MergeResult.tooLong(merge.key(), MAX_KEY_BYTES));
-      } else if (newest.get(i)) {
-        results.add(MergeResult.of(merged.mergeNewest(keys.get(i), merge.incoming())));
-      } else {
-        results.add(MergeResult.of(merged.merge(keys.get(i), merge.incoming())));
-      }
-    }
-    merged.forEachChange((key, row) -> rows.put(batch, key, row));
-    return results;
   }
 
   @Override
@@ -434,7 +404,7 @@ public final class RocksRecordStore implements CopyableStore {
   }
 
   private void closeNatives() {
-    lookups.close();
+    merger.close();
     open.close();
     OpenStores.remove(this);
   }
