@@ -3,7 +3,6 @@ package network.wcn.client;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -111,8 +110,7 @@ final class KeySpaceRouter implements AutoCloseable {
         composed.handle((answer, failure) ->
             failure == null
                 ? plain.complete(answer)
-                : plain.completeExceptionally(
-                    Objects.requireNonNullElse(failure.getCause(), failure)));
+                : plain.completeExceptionally(Futures.unwrap(failure)));
     return plain;
   }
 

@@ -8,7 +8,6 @@ import io.opentelemetry.api.trace.Tracer;
 import io.opentelemetry.context.Context;
 import io.opentelemetry.context.Scope;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.operation.Answer;
@@ -70,7 +69,7 @@ public final class OpenTelemetryTracing {
 
   private static void end(Span span, @Nullable Throwable error) {
     if (error != null) {
-      Throwable cause = error instanceof CompletionException ? error.getCause() : error;
+      Throwable cause = Futures.unwrap(error);
       span.setStatus(StatusCode.ERROR);
       span.setAttribute(
           "error.type", cause instanceof OperationException e ? e.kind().label() : "_OTHER");

@@ -23,6 +23,7 @@ public final class KeyPosition {
    */
   public static long of(Bytes key) {
     byte[] hashed = new byte[Long.BYTES + key.size()];
+    // The length is an int, so its upper four bytes stay zero.
     for (int i = 0; i < Integer.BYTES; i++) {
       hashed[i] = (byte) (key.size() >>> (Byte.SIZE * i));
     }

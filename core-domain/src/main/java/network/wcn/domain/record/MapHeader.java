@@ -56,7 +56,7 @@ public record MapHeader(
       }
       Expiration fieldExpiration = field.expiration();
       if (fieldExpiration.isExact()) {
-        // Replace an exact TTL if it came from the map, or if it outlasts the new one.
+        // Replace an exact TTL if it came from the map, or if it expires after the new one.
         return fieldExpiration.unixMillis() == original.unixMillis()
             || fieldExpiration.compareTo(target) > 0;
       }

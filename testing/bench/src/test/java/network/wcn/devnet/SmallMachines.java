@@ -36,8 +36,6 @@ final class SmallMachines implements AutoCloseable {
   private static final Path CHECKOUT =
       Path.of(System.getProperty("wcn.checkout", ProjectDirectory.root().toString()));
   private static final int BASE_PORT = 25_100;
-  private static final int PORT_STEP = 100;
-  private static final int METRICS_OFFSET = 12;
   private static final int RELAY_OFFSET = 40;
   private static final int GATEWAY_OFFSET = 41;
 
@@ -144,7 +142,7 @@ final class SmallMachines implements AutoCloseable {
   }
 
   double metric(int machine, String name) {
-    int port = BASE_PORT + machine * PORT_STEP + METRICS_OFFSET;
+    int port = Machines.metricsPort(BASE_PORT, machine);
     HttpReply page = HttpPage.getLocal(port, "/metrics", Duration.ofMinutes(1)).orElseThrow();
     return new PrometheusText(page.body().toUtf8()).values(name).sum();
   }

@@ -84,7 +84,8 @@ public final class Store {
   /**
    * What all commands of a user share.
    *
-   * @param hadAtomicKeys what the client last reported; its first report may block
+   * @param hadAtomicKeys the last result of {@link Records#hasAtomicKeys}, which may block until a
+   *     node has responded
    */
   private record Shared(
       Records records,

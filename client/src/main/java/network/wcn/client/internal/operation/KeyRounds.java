@@ -119,8 +119,8 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Step, DraftRun.Ou
   }
 
   /**
-   * Runs the functions on the key's likely state, if there is a guess. Completes with the run if it
-   * was stored.
+   * Runs the functions on the key's likely state, if there is a guess. Completes with their results
+   * if the update was applied, and otherwise with empty.
    */
   private CompletableFuture<Optional<DraftRun>> tryGuess(
       NamespaceOperations operations, List<Consumer<KeyDraft>> functions) {

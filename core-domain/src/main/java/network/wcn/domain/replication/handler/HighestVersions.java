@@ -13,7 +13,7 @@ import network.wcn.domain.record.RecordVersion;
  *
  * <p>The invariant is that no stored record exceeds its shard's bound. Every record was either
  * written since the store was opened, or is seen by any complete scan of its shard. So a shard has
- * a bound once it has been scanned; until then, all of its writes are looked up. GC only removes
+ * a bound once it has been scanned; until then, every write to it needs a lookup. GC only removes
  * versions.
  *
  * <p>Nothing is saved, so a restart, a restore or a downgrade cannot leave a wrong bound. A version

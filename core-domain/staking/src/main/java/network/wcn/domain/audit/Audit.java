@@ -90,7 +90,7 @@ public record Audit(
    * Returns whether the audit is no longer meaningful: its window has passed, or a migration has
    * begun, which may move the record and reveals its key to others.
    *
-   * @deprecated audits outlast migrations: use {@link #carriedInto}
+   * @deprecated audits continue across migrations: use {@link #carriedInto}
    */
   @Deprecated
   public boolean isVoid(long latestMigrationId, long nowUnixSeconds) {

@@ -82,6 +82,10 @@ public final class Machines {
     return "127.0.0." + (machine + 1);
   }
 
+  public static int metricsPort(int basePort, int machine) {
+    return basePort + machine * PORT_STEP + METRICS_OFFSET;
+  }
+
   public void startMachine(int machine) throws IOException {
     ProcessBuilder server = place.wcn("server", "--dir=" + folder(machine));
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / count);
@@ -119,8 +123,7 @@ public final class Machines {
   }
 
   private Optional<String> fetchPage(int machine, String path) {
-    int port = basePort + machine * PORT_STEP + METRICS_OFFSET;
-    return HttpPage.getLocal(port, path, PAGE_TIMEOUT)
+    return HttpPage.getLocal(metricsPort(basePort, machine), path, PAGE_TIMEOUT)
         .filter(HttpReply::isOk)
         .map(reply -> reply.body().toUtf8());
   }

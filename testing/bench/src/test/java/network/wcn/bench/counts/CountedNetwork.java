@@ -34,14 +34,12 @@ import network.wcn.tck.process.TestPorts;
  * background work.
  */
 final class CountedNetwork implements AutoCloseable {
-  // The port layout of wcn network init on loopback.
-  private static final int PORT_STEP = 100;
-  private static final int METRICS_OFFSET = 12;
+  /** The first gateway's port, relative to the base port of {@code wcn network init}. */
   private static final int GATEWAY_OFFSET = 41;
 
   /**
-   * Servers cache RocksDB's statistics for a second, so each load between two readings takes
-   * longer.
+   * Servers cache RocksDB's statistics for a second, so the load between two readings must run for
+   * longer than that.
    */
   private static final Duration MIN_LOAD_TIME = Duration.ofMillis(1_100);
 
@@ -97,8 +95,7 @@ final class CountedNetwork implements AutoCloseable {
     place.await(wcn.apply(List.of("network", "status", "--wait", "--dir=" + network)), processes);
     for (int machine = 0; machine < count; machine++) {
       servers.add(
-          new CountedServer(
-              processes.get(machine).pid(), basePort + machine * PORT_STEP + METRICS_OFFSET));
+          new CountedServer(processes.get(machine).pid(), Machines.metricsPort(basePort, machine)));
     }
     String _ = place.awaitPort(hosts.getFirst(), basePort + GATEWAY_OFFSET, processes);
     gateway.connect(

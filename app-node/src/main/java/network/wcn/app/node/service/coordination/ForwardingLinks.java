@@ -124,7 +124,7 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
   public void probe() {
     ClusterView view = views.view();
     long version = view.schedule().effectiveVersion(KeyspaceSchedule.unixNanos(clock.unixMicros()));
-    Payload request =
+    Bytes request =
         StorageCodec.encodeRequest(
             new StorageRequest(PROBE, OptionalLong.of(version), Optional.empty()));
     Deadline deadline = Deadline.after(ticker, PROBE_TIMEOUT);
