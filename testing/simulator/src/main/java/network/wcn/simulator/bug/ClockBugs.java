@@ -21,6 +21,12 @@ final class ClockBugs {
               "return isFuture",
               "return false && isFuture"),
           bug(
+              "theHighestVersionHidesSmallCorrections",
+              1,
+              "FutureVersions",
+              "!isAhead(bound.get(), nowUnixSeconds)",
+              "!isFarAhead(bound.get(), nowUnixSeconds)"),
+          bug(
               "smallCorrectionsGoUnnoticed",
               0,
               "FutureVersions",

@@ -698,6 +698,7 @@ public final class SeededBugs {
   static final List<SeededBug> ALL =
       Stream.of(
               OF_PLAIN_SIMULATION,
+              HighestVersionBugs.ALL,
               VerifiedBugs.ALL,
               OutageBugs.ALL,
               AbsenceBugs.ALL,

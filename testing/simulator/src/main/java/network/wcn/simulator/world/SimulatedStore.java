@@ -10,6 +10,8 @@ import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -17,7 +19,9 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.MapSweep;
 
 /** The records of a simulated database: only synced ones survive a crash. */
@@ -25,11 +29,16 @@ public final class SimulatedStore implements RecordReader {
   /** About the size of a stored header. */
   private static final int HEADER_BYTES = 32;
 
+  /** The number of writes between a start and the usage scan, which finds the highest versions. */
+  private static final int WRITES_BEFORE_SCAN = 4;
+
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Runnable> unsynced = new ArrayList<>();
   private final BinaryOperator<StoredRecord> merge;
   private final Runnable whenSweepIsListed;
   private long sizeBytes;
+  private HighestVersions highestVersions = new HighestVersions();
+  private int writesSinceStart;
 
   /** Creates an empty store. The first argument of {@code merge} is the stored record. */
   SimulatedStore(BinaryOperator<StoredRecord> merge, Runnable whenSweepIsListed) {
@@ -44,12 +53,25 @@ public final class SimulatedStore implements RecordReader {
 
   /** Merges a record at once, ahead of those that wait for the next sync. */
   void writeAndSync(RecordKey key, StoredRecord incoming) {
-    put(key, Optional.of(read(key).map(stored -> merge.apply(stored, incoming)).orElse(incoming)));
+    if (writesSinceStart++ == WRITES_BEFORE_SCAN) {
+      scanVersions();
+    }
+    ShardId shard = ShardId.of(key.key());
+    Optional<StoredRecord> stored =
+        highestVersions.supersedesAll(shard, incoming.header()) ? Optional.empty() : read(key);
+    highestVersions.onRecord(shard, incoming.header().version());
+    put(key, Optional.of(stored.map(record -> merge.apply(record, incoming)).orElse(incoming)));
     MapSweep.neededFor(key, incoming)
         .ifPresent(sweep -> {
           writeAndSync(sweep.entryKey(), sweep.entry());
           whenSweepIsListed.run();
         });
+  }
+
+  private void scanVersions() {
+    synced.forEach((key, record) ->
+        highestVersions.onRecord(ShardId.of(key.key()), record.header().version()));
+    ShardSet.ALL.ranges().forEach(highestVersions::onScanned);
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {
@@ -77,6 +99,8 @@ public final class SimulatedStore implements RecordReader {
 
   void crash() {
     unsynced.clear();
+    highestVersions = new HighestVersions();
+    writesSinceStart = 0;
   }
 
   public NavigableMap<RecordKey, StoredRecord> content() {
@@ -110,6 +134,11 @@ public final class SimulatedStore implements RecordReader {
   @Override
   public Optional<RecordHeader> readHeader(RecordKey key) {
     return read(key).map(StoredRecord::header);
+  }
+
+  @Override
+  public Optional<RecordVersion> versionBound(RecordKey key) {
+    return highestVersions.bound(ShardId.of(key.key()));
   }
 
   @Override
