@@ -17,12 +17,17 @@ public enum CatchUp {
   /** The database itself takes no part in full repair. */
   UNKNOWN_IN_LEGACY_DATABASE;
 
-  /** Returns the state that a database's reply to a check-in shows. */
+  /**
+   * Returns the state that a database's reply to a check-in shows. Having caught up under another
+   * keyspace says nothing about the shards of {@code neighbours}.
+   */
   public static CatchUp of(RepairReply reply, Neighbours neighbours) {
     if (reply instanceof RepairReply.Unsupported) {
       return UNKNOWN_IN_LEGACY_DATABASE;
     }
-    if (!(reply instanceof RepairReply.Status status && status.isCaughtUp())) {
+    if (!(reply instanceof RepairReply.Status status
+        && status.isCaughtUp()
+        && status.history().primaryVersion() == neighbours.primaryVersion())) {
       return RUNNING;
     }
     return neighbours.haveQuorum(status::hasFetchedFrom) ? COMPLETE : UNKNOWN_BESIDE_LEGACY_PEERS;

@@ -53,6 +53,15 @@ public record Neighbours(
         && isMigrating == view.migration().isPresent();
   }
 
+  /** Returns whether no migration has completed since these neighbours were found. */
+  public boolean haveKeyspaceOf(ClusterView view) {
+    return primaryVersion() == RepairHistory.primaryVersion(view);
+  }
+
+  long primaryVersion() {
+    return RepairHistory.primaryVersion(keyspaceVersion, isMigrating);
+  }
+
   ShardSet sharedWith(int slot) {
     return shards.filter(shard -> keyspace.replicas(shard).contains(slot));
   }

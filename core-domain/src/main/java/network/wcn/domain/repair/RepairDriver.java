@@ -139,10 +139,8 @@ public final class RepairDriver {
     }
   }
 
-  /** Returns whether a peer has been fetched from, or found to be legacy, in this generation. */
   private boolean isDone(int slot) {
-    RepairHistory.Peer peer = history.peer(slot);
-    return !isUrgent(slot) && (peer.isLegacy() || peer.fetchedSeconds() != 0);
+    return history.peer(slot).isDoneIn(generation());
   }
 
   /** Returns the session that should make a step now, if any. */

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.Retention;
 
 /**
@@ -96,6 +97,14 @@ public record RepairHistory(
       return missedRounds > 1;
     }
 
+    /**
+     * Returns whether the peer was fetched from, or found to be legacy, in the given generation. A
+     * fetch does not count once its evidence has been discarded.
+     */
+    boolean isDoneIn(long currentGeneration) {
+      return generation == currentGeneration && (isLegacy || fetchedSeconds != 0);
+    }
+
     /** Returns the time at which we were last in sync in both directions. */
     long syncedSeconds() {
       return isLegacy ? confirmedSeconds : Math.min(fetchedSeconds, confirmedSeconds);
@@ -155,7 +164,7 @@ public record RepairHistory(
    * @param replicas the shard's replicas in that keyspace, including this database
    */
   long completeSeconds(long primaryVersion, ReplicaSet replicas) {
-    if (primaryVersion != primaryVersion(keyspaceVersion, isMigrating)) {
+    if (primaryVersion != primaryVersion()) {
       return 0;
     }
     return replicas.slots().stream()
@@ -199,6 +208,15 @@ public record RepairHistory(
     return isMigrating ? keyspaceVersion - 1 : keyspaceVersion;
   }
 
+  static long primaryVersion(ClusterView view) {
+    return primaryVersion(view.contract().keyspaceVersion(), view.migration().isPresent());
+  }
+
+  /** Returns the version of the keyspace for which this history has evidence. */
+  long primaryVersion() {
+    return primaryVersion(keyspaceVersion, isMigrating);
+  }
+
   /**
    * Returns this history without the evidence that is invalid for {@code neighbours}.
    *
@@ -215,8 +233,7 @@ public record RepairHistory(
     boolean isStillValid =
         newestEvidenceSeconds <= nowUnixSeconds + Retention.LEEWAY_SECONDS
             && peers.keySet().equals(neighbours.slots())
-            && primaryVersion(keyspaceVersion, isMigrating)
-                == primaryVersion(neighbours.keyspaceVersion(), neighbours.isMigrating());
+            && primaryVersion() == neighbours.primaryVersion();
     if (isStillValid && isMigrating == neighbours.isMigrating()) {
       return this;
     }

@@ -88,10 +88,7 @@ public sealed interface RepairReply {
      * capped at the GC horizon, because the database still has the later tombstones.
      */
     public long vouchedSeconds(ClusterView view, ShardId shard) {
-      long primaryVersion =
-          RepairHistory.primaryVersion(
-              view.contract().keyspaceVersion(), view.migration().isPresent());
-      return vouchedSeconds(primaryVersion, view.primaryReplicas(shard));
+      return vouchedSeconds(RepairHistory.primaryVersion(view), view.primaryReplicas(shard));
     }
 
     long vouchedSeconds(long primaryVersion, ReplicaSet replicas) {
@@ -102,7 +99,7 @@ public sealed interface RepairReply {
 
     /** Returns whether the database has fetched all records of a peer in this generation. */
     boolean hasFetchedFrom(int slot) {
-      return history.peer(slot).generation() == generation && !history.peer(slot).isLegacy();
+      return history.peer(slot).isDoneIn(generation) && !history.peer(slot).isLegacy();
     }
 
     /**
@@ -110,7 +107,7 @@ public sealed interface RepairReply {
      */
     public List<Integer> pendingPeers() {
       return history.peers().keySet().stream()
-          .filter(slot -> history.peer(slot).generation() != generation)
+          .filter(slot -> !history.peer(slot).isDoneIn(generation))
           .toList();
     }
   }

@@ -117,6 +117,31 @@ class CatchUpTest {
   }
 
   @Test
+  void aReplicaHasToCatchUpAgainWhenAMigrationEnds() {
+    network.settle();
+
+    assertThat(CatchUp.of(c.gc.status(), neighboursOfC(2, true))).isEqualTo(CatchUp.COMPLETE);
+    assertThat(CatchUp.of(c.gc.status(), neighboursOfC(2, false))).isEqualTo(CatchUp.RUNNING);
+  }
+
+  @Test
+  void aFetchUnderAnEarlierKeyspaceDoesNotCountTowardsAMajority() {
+    a.replies = _ -> new RepairReply.Unsupported();
+    network.settle();
+    b.isUp = false;
+
+    c.driver = new RepairDriver(1, neighboursOfC(2, false));
+    c.driver.onViewConfirmed();
+    network.settle();
+
+    assertThat(catchUpOf(c)).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+  }
+
+  private static Neighbours neighboursOfC(long keyspaceVersion, boolean isMigrating) {
+    return Neighbours.of(keyspaceVersion, isMigrating, ThreeReplicas.KEYSPACE, 2, ShardSet.ALL);
+  }
+
+  @Test
   void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
     assertThat(CatchUp.of(new RepairReply.Unsupported(), c.driver.neighbours()))
         .isEqualTo(CatchUp.UNKNOWN_IN_LEGACY_DATABASE);

@@ -105,7 +105,7 @@ final class SimulatedFullRepair {
   /** Returns what the operator's status says about missed writes. */
   CatchUp catchUp() {
     return driver
-        .filter(known -> known.neighbours().areCurrent(node.view(), slot))
+        .filter(known -> known.neighbours().haveKeyspaceOf(node.view()))
         .map(known -> CatchUp.of(node.database().gc.statusReply(), known.neighbours()))
         .orElse(CatchUp.RUNNING);
   }

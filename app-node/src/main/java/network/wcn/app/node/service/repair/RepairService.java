@@ -242,7 +242,8 @@ public final class RepairService implements AutoCloseable {
    * is always caught up.
    */
   CatchUp catchUp() {
-    Keyspace keyspace = views.view().primary();
+    ClusterView view = views.view();
+    Keyspace keyspace = view.primary();
     if (keyspace.replicaCount() == 1
         || replicas.ownSlot().stream().noneMatch(keyspace.members()::contains)) {
       return CatchUp.COMPLETE;
@@ -250,7 +251,7 @@ public final class RepairService implements AutoCloseable {
     RepairReply reply = latestReply;
     boolean isOutdated = reply instanceof RepairReply.Status && status().isEmpty();
     return driver
-        .filter(_ -> !isOutdated)
+        .filter(activeDriver -> !isOutdated && activeDriver.neighbours().haveKeyspaceOf(view))
         .map(activeDriver -> CatchUp.of(reply, activeDriver.neighbours()))
         .orElse(CatchUp.RUNNING);
   }
