@@ -17,8 +17,8 @@ import network.wcn.domain.replica.ReferenceOrigin;
  * leader, and only for the current generation.
  *
  * <p>A new <em>generation</em> begins whenever the database may have missed writes: when it starts,
- * when its health changes, and when no connected node has checked in for the length of a lease. The
- * leader then compares it with all peers immediately.
+ * when its health changes, however briefly, and when no connected node has checked in for the
+ * length of a lease. The leader then compares it with all peers immediately.
  *
  * <p>Not thread-safe.
  */

@@ -372,6 +372,9 @@ public final class SimulatedDatabase {
   }
 
   private DiskAdmission admission() {
+    if (disk.level() != DiskBudget.Level.ALL_WRITES) {
+      GcCutoff _ = gc.tick(); // A real database notices a full disk, however briefly it lasts.
+    }
     return new DiskAdmission(disk.level(), store::read);
   }
 

@@ -36,6 +36,7 @@ public final class GcService {
       EnumSet.of(
           Unready.RESTORING,
           Unready.CORRUPT,
+          Unready.DISK_FULL,
           Unready.DISK_READ_ONLY,
           Unready.DISK_FAILING,
           Unready.DISK_STALLED);
@@ -51,6 +52,9 @@ public final class GcService {
 
   @GuardedBy("this")
   private final DatabaseGc gc;
+
+  @GuardedBy("this")
+  private long knownFailures;
 
   private GcState saved;
   private long nextSaveUptimeSeconds;
@@ -106,6 +110,12 @@ public final class GcService {
 
   @CanIgnoreReturnValue
   private synchronized GcCutoff advance() {
+    // A failure that began and ended since the last tick may also have cost writes.
+    long failures = FAILURES.stream().mapToLong(readiness::occurrencesOf).sum();
+    if (failures != knownFailures) {
+      knownFailures = failures;
+      gc.requestRepair();
+    }
     long now = clock.unixSeconds();
     GcCutoff cutoff = gc.tick(uptimeSeconds(), now, engineGcTime.newestWriteSeconds(), health());
     gc.noteOrigin(origin.get(), now);

@@ -15,6 +15,7 @@ import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
@@ -39,6 +40,7 @@ import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs GC on the real engines, with the clocks that a server gives them. */
@@ -123,6 +125,33 @@ class GcServiceTest {
     assertThat(kindAfterRunning(engine, 2 * DAY, _ -> peerIsConfirmedAt(START)))
         .contains(PayloadKind.TOMBSTONE);
     assertThat(kindAfterRunning(engine, 0, _ -> peerIsConfirmedAt(START + 2 * DAY))).isEmpty();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"DISK_FULL", "DISK_FAILING", "DISK_READ_ONLY"})
+  void aFaultBetweenTwoTicksStartsOneCatchUp(Unready fault) throws IOException {
+    WallClock clock = () -> START * 1_000_000;
+    Readiness readiness = new Readiness();
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      GcService gc =
+          new GcService(
+              shop.database,
+              shop.store,
+              () -> ReferenceOrigin.NONE,
+              new EngineGcTime(clock),
+              readiness,
+              clock,
+              () -> 0);
+      gc.tick();
+      long generation = gc.status().generation();
+
+      readiness.set(fault, true);
+      readiness.set(fault, false);
+      gc.tick();
+      gc.tick();
+
+      assertThat(gc.status().generation()).isEqualTo(generation + 1);
+    }
   }
 
   @Test

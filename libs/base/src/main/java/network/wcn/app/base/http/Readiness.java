@@ -28,6 +28,9 @@ public final class Readiness {
   @GuardedBy("this")
   private final Map<Unready, BooleanSupplier> conditions = new EnumMap<>(Unready.class);
 
+  @GuardedBy("this")
+  private final Map<Unready, Long> occurrences = new EnumMap<>(Unready.class);
+
   /** Adds the reasons and notes of {@code part}, including future ones, to those of this object. */
   public synchronized void include(Readiness part) {
     parts.add(part);
@@ -59,11 +62,19 @@ public final class Readiness {
 
   /** Sets whether {@code reason} holds; a new server is {@link Unready#STARTING}. */
   public synchronized void set(Unready reason, boolean holds) {
-    if (holds) {
-      reasons.add(reason);
-    } else {
+    if (!holds) {
       reasons.remove(reason);
+    } else if (reasons.add(reason)) {
+      occurrences.merge(reason, 1L, Long::sum);
     }
+  }
+
+  /**
+   * Returns how often {@link #set} has added {@code reason}, so that a caller that polls can notice
+   * a brief one.
+   */
+  public synchronized long occurrencesOf(Unready reason) {
+    return occurrences.getOrDefault(reason, 0L);
   }
 
   /** Returns why the server cannot serve; nothing when it can. */
