@@ -88,6 +88,13 @@ class RaftDevnetIT {
   private void twoVotersAreDownForAMinute() {
     network.devnet("kill", "voter-1");
     network.devnet("kill", "voter-2");
+    // Until a leader steps down it accepts commands, which are applied when the others return.
+    int port = network.file().find(ServerName.voter(3)).server().metricsPort();
+    await("the last voter does not notice")
+        .until(() ->
+            Devnet.page(port, "/health/ready")
+                .filter(page -> page.body().toUtf8().contains("no_quorum"))
+                .isPresent());
     Deadline end = Deadline.after(Ticker.system(), WITHOUT_MAJORITY);
     while (!end.hasPassed(Ticker.system())) {
       CommandRun refused =

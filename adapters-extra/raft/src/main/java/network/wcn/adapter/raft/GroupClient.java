@@ -235,7 +235,16 @@ final class GroupClient implements AutoCloseable {
           new ChainException(
               "the command is oversized: it has " + size + " bytes, and the limit is " + maxBytes));
     }
-    if (!(ask(request) instanceof Reply.Done(Outcome outcome))) {
+    Reply reply;
+    try {
+      reply = ask(request);
+    } catch (ChainException e) {
+      throw new ChainException(
+          e.getMessage()
+              + "; the command may still be applied, so check the view before you repeat it",
+          e);
+    }
+    if (!(reply instanceof Reply.Done(Outcome outcome))) {
       throw new ChainException("a voter did not report the outcome of the command");
     }
     return isApplied(outcome);

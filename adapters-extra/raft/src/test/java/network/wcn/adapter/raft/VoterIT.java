@@ -20,13 +20,16 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.voters.Command;
 import network.wcn.domain.voters.Outcome;
 import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.cluster.TestAccount;
+import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.identity.SecretKey;
 import org.apache.ratis.client.RaftClient;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -61,6 +64,23 @@ class VoterIT {
           assertThrows(ChainException.class, () -> VoterLink.statusOf(expected)));
       String advice = VoterProbe.ask(List.of(expected)).getFirst().problem().orElseThrow();
       assertTrue(advice.startsWith("a voter with another key"), advice);
+    }
+  }
+
+  @Test
+  void aCommandWithoutAReplyIsReportedAsPossiblyApplied() {
+    VoterAddress stopped =
+        new VoterAddress(SecretKey.random().peerId(), "127.0.0.1", TestPorts.reserve(2));
+    SignedCommand command =
+        GroupClient.sign(
+            TestSigner.OWNER,
+            Bytes.of(new byte[32]),
+            0,
+            new Command.Call(new ContractCall.SetMaintenance(true)));
+
+    try (GroupClient client = new GroupClient(List.of(stopped), Duration.ZERO, Metrics.none())) {
+      assertSays(
+          "may still be applied", assertThrows(ChainException.class, () -> client.send(command)));
     }
   }
 
