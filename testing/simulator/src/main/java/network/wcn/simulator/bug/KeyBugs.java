@@ -42,7 +42,7 @@ final class KeyBugs {
               "currentMicros"),
           bug(
                   "aReadOvertakesALocalUpdate",
-                  33,
+                  112,
                   "SimulatedDatabase",
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")

@@ -57,10 +57,10 @@ public final class SimulatedStore implements RecordReader {
       scanVersions();
     }
     ShardId shard = ShardId.of(key.key());
-    Optional<StoredRecord> stored =
+    Optional<StoredRecord> existing =
         highestVersions.supersedesAll(shard, incoming.header()) ? Optional.empty() : read(key);
     highestVersions.onRecord(shard, incoming.header().version());
-    put(key, Optional.of(stored.map(record -> merge.apply(record, incoming)).orElse(incoming)));
+    put(key, Optional.of(existing.map(stored -> merge.apply(stored, incoming)).orElse(incoming)));
     MapSweep.neededFor(key, incoming)
         .ifPresent(sweep -> {
           writeAndSync(sweep.entryKey(), sweep.entry());
