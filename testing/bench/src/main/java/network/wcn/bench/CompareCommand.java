@@ -172,12 +172,13 @@ final class CompareCommand implements Callable<Integer> {
             reference.map(this::checkedReference));
     Comparison.Clients clients =
         new Comparison.Clients(CompareCommand::connectLibrary, BenchCommand::connect);
+    Comparison comparison = new Comparison(setup, schedule, clients, output);
     try {
-      new Comparison(setup, schedule, clients, output).run(contenders());
+      comparison.run(contenders());
     } catch (IOException e) {
       throw new CommandException("cannot measure: " + e, e);
     }
-    return ExitStatus.DONE;
+    return comparison.hasFailures() ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 
   private static LoadClient connectLibrary(Path file) {

@@ -16,7 +16,7 @@ import network.wcn.port.storage.engine.FileTree;
 
 /**
  * Starts each contender in turn with empty data, runs the same workloads on each, and prints the
- * results. If a run fails, the contender's logs are kept.
+ * results. If a contender fails, its logs and earlier results are kept, and the others still run.
  */
 public final class Comparison {
   static final int REPLICAS = 5;
@@ -49,11 +49,17 @@ public final class Comparison {
       Optional<Cassandra> cassandra,
       Optional<Path> reference) {}
 
+  /** Starts a contender's servers. */
+  interface Starter {
+    Store start(Contender contender, Workspace place) throws IOException, InterruptedException;
+  }
+
   private final Setup setup;
   private final Schedule schedule;
   private final Clients clients;
   private final Output output;
   private final List<Row> rows = new ArrayList<>();
+  private final List<String> failures = new ArrayList<>();
 
   public Comparison(Setup setup, Schedule schedule, Clients clients, Output output) {
     this.setup = setup;
@@ -64,6 +70,10 @@ public final class Comparison {
 
   /** Measures and prints all rows. */
   public void run(List<Contender> contenders) throws IOException, InterruptedException {
+    run(contenders, this::start);
+  }
+
+  void run(List<Contender> contenders, Starter starter) throws IOException, InterruptedException {
     Path directory =
         Files.createTempDirectory(Files.createDirectories(setup.directory()), "compare-");
     JsonObject report = new JsonObject().put("cores", Runtime.getRuntime().availableProcessors());
@@ -77,12 +87,26 @@ public final class Comparison {
     output.printText(Row.HEADER);
     for (Contender contender : contenders) {
       Path contenderDirectory = directory.resolve(contender.toString());
-      measure(contender, contenderDirectory);
-      FileTree.remove(contenderDirectory);
+      try {
+        measure(contender, starter, contenderDirectory);
+        FileTree.remove(contenderDirectory);
+      } catch (IOException | CommandException e) {
+        failures.add(contender + ": " + (e instanceof CommandException ? e.getMessage() : e));
+        output.note("Error: " + failures.getLast());
+      }
     }
-    FileTree.remove(directory);
+    if (hasFailures()) {
+      report.put("error", String.join("\n", failures)).put("kind", "Failed");
+    } else {
+      FileTree.remove(directory);
+    }
     output.answer(
         "\n" + new Table(rows), report.put("rows", rows.stream().map(Row::json).toList()));
+  }
+
+  /** Returns whether a contender could not be measured completely. */
+  public boolean hasFailures() {
+    return !failures.isEmpty();
   }
 
   /**
@@ -127,7 +151,7 @@ public final class Comparison {
     return version;
   }
 
-  private void measure(Contender contender, Path directory)
+  private void measure(Contender contender, Starter starter, Path directory)
       throws IOException, InterruptedException {
     List<Schedule.Round> rounds = schedule.roundsOf(contender);
     if (rounds.isEmpty()) {
@@ -135,7 +159,7 @@ public final class Comparison {
       return;
     }
     try (Workspace place = new Workspace(directory);
-        Store store = start(contender, place)) {
+        Store store = starter.start(contender, place)) {
       Meter meter = new Meter(contender, store, place);
       for (Schedule.Round round : rounds) {
         String task =

@@ -26,7 +26,7 @@ record Row(
     long residentBytes,
     long proportionalBytes) {
   static final String HEADER =
-      "%-10s %-13s %8s %8s %8s %7s %10s %12s %10s"
+      "%-10s %-20s %8s %8s %8s %7s %10s %12s %10s"
           .formatted(
               "store",
               "load",
@@ -70,7 +70,7 @@ record Row(
     Outcome outcome = outcome();
     return String.format(
             Locale.ROOT,
-            "%-10s %-13s %8.0f %8.2f %8.1f %7d %10.0f %12.0f %10d",
+            "%-10s %-20s %8.0f %8.2f %8.1f %7d %10.0f %12.0f %10d",
             contender,
             load,
             outcome.perSecond(),

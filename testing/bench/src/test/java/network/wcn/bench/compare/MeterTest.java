@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import network.wcn.app.base.command.CommandException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,32 +15,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Checks that a store is measured only once it holds its records. */
 class MeterTest {
   @TempDir Path directory; // set by JUnit
-
-  private static final class StartingStore implements Store {
-    private int failingFills;
-
-    StartingStore(int failingFills) {
-      this.failingFills = failingFills;
-    }
-
-    @Override
-    public List<ProcessHandle> processes() {
-      return List.of();
-    }
-
-    @Override
-    public Outcome fill(Load load) {
-      return new Outcome(1, 10, failingFills-- > 0 ? Map.of("set: Timeout", 1L) : Map.of(), 1, 2);
-    }
-
-    @Override
-    public Outcome run(Load load, Duration duration) {
-      return new Outcome(1, 500, Map.of(), 1, 2);
-    }
-
-    @Override
-    public void close() {}
-  }
 
   private Row measure(Store store) throws IOException, InterruptedException {
     try (Workspace place = new Workspace(directory)) {
@@ -57,7 +30,7 @@ class MeterTest {
   }
 
   @Test
-  void aStoreWhoseWritesKeepFailingEndsTheComparisonWithTheirErrors() {
+  void aStoreWhoseWritesKeepFailingIsGivenUpWithTheirErrors() {
     CommandException failure =
         assertThrows(CommandException.class, () -> measure(new StartingStore(3)));
 
