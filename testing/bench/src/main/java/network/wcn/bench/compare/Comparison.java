@@ -58,14 +58,15 @@ public final class Comparison {
   private final Schedule schedule;
   private final Clients clients;
   private final Output output;
+  private final MeasurementSeries series;
   private final List<Row> rows = new ArrayList<>();
-  private final List<String> failures = new ArrayList<>();
 
   public Comparison(Setup setup, Schedule schedule, Clients clients, Output output) {
     this.setup = setup;
     this.schedule = schedule;
     this.clients = clients;
     this.output = output;
+    this.series = new MeasurementSeries(output);
   }
 
   /** Measures and prints all rows. */
@@ -86,27 +87,20 @@ public final class Comparison {
     output.note("The loads take %d s. Nothing else should run meanwhile.".formatted(seconds));
     output.printText(Row.HEADER);
     for (Contender contender : contenders) {
-      Path contenderDirectory = directory.resolve(contender.toString());
-      try {
-        measure(contender, starter, contenderDirectory);
-        FileTree.remove(contenderDirectory);
-      } catch (IOException | CommandException e) {
-        failures.add(contender + ": " + (e instanceof CommandException ? e.getMessage() : e));
-        output.note("Error: " + failures.getLast());
-      }
+      String name = contender.toString();
+      series.run(name, directory.resolve(name), folder -> measure(contender, starter, folder));
     }
-    if (hasFailures()) {
-      report.put("error", String.join("\n", failures)).put("kind", "Failed");
-    } else {
+    if (!hasFailures()) {
       FileTree.remove(directory);
     }
+    report.putAll(series.errorFields());
     output.answer(
         "\n" + new Table(rows), report.put("rows", rows.stream().map(Row::json).toList()));
   }
 
   /** Returns whether a contender could not be measured completely. */
   public boolean hasFailures() {
-    return !failures.isEmpty();
+    return series.hasFailures();
   }
 
   /**

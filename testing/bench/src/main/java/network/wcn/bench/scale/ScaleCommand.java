@@ -11,10 +11,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
-import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.bench.compare.MeasurementSeries;
 import network.wcn.bench.compare.Workspace;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.domain.keyspace.Keyspace;
@@ -110,7 +110,7 @@ public final class ScaleCommand implements Callable<Integer> {
   private final List<JsonObject> rows = new ArrayList<>();
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     sizes.forEach(size ->
         output.requireRange("--machines", size, Keyspace.MIN_OPERATORS, Keyspace.MAX_OPERATORS));
     rates.forEach(rate -> output.requireRange("--rate", rate, 1, MAX_RATE));
@@ -128,21 +128,23 @@ public final class ScaleCommand implements Callable<Integer> {
                 "CPU µs",
                 "compiling %",
                 "missed %"));
-    try {
-      for (int size : sizes) {
-        Path parent =
-            Files.createDirectories(directory.orElseGet(ProjectDirectory::buildDirectory));
-        Path folder = Files.createTempDirectory(parent, "scale-");
-        measure(size, folder);
-        FileTree.remove(folder);
-      }
-    } catch (IOException e) {
-      throw new CommandException("cannot measure: " + e, e);
+    Path parent = Files.createDirectories(directory.orElseGet(ProjectDirectory::buildDirectory));
+    Path runDirectory = Files.createTempDirectory(parent, "scale-");
+    MeasurementSeries series = new MeasurementSeries(output);
+    for (int size : sizes) {
+      series.run(
+          size + " machines",
+          runDirectory.resolve(String.valueOf(size)),
+          folder -> measure(size, folder));
     }
     show("Figures are for one operation, and in the rows \"idle\" for one second of one machine.");
     if (output.isJson()) {
-      output.answer(new JsonObject().put("rows", rows));
+      output.answer(series.errorFields().put("rows", rows));
     }
+    if (series.hasFailures()) {
+      return ExitStatus.FAILED;
+    }
+    FileTree.remove(runDirectory);
     return ExitStatus.DONE;
   }
 

@@ -1,10 +1,12 @@
 package network.wcn.bench.scale;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,5 +42,29 @@ class ScaleCommandIT {
     assertEquals(
         List.of(Workload.values()),
         MeasuredCosts.read(result).stream().map(MeasuredCosts::workload).toList());
+  }
+
+  @Test
+  void aFailingSizeDoesNotEndTheRun(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    Path result = directory.resolve("scale.json");
+    try (Workspace place = new Workspace(directory);
+        DatagramSocket occupied = new DatagramSocket(24_100)) {
+      ProcessBuilder command =
+          place.wcn(
+              "bench",
+              "scale",
+              "--machines=5,6",
+              "--base-port=" + occupied.getLocalPort(),
+              "--dir=" + directory,
+              "--json");
+      command.redirectOutput(result.toFile()).redirectError(ProcessBuilder.Redirect.DISCARD);
+      assertEquals(1, command.start().waitFor());
+    }
+
+    JsonNode report = new ObjectMapper().readTree(result.toFile());
+    assertThat(report.path("error").asText()).contains("5 machines: ", "6 machines: ");
+    assertThat(report.has("rows")).isTrue();
+    assertThat(directory).isDirectoryRecursivelyContaining("glob:**/scale-*/6/*.log");
   }
 }
