@@ -9,7 +9,7 @@ x-server: &server
 
 x-node: &node
   <<: *server
-  image: wcn-node:0.7.0
+  image: wcn-node:0.8.0
   depends_on: [database]
   networks: [operator]
 
@@ -29,7 +29,7 @@ services:
   # Only the nodes reach it: none of its ports is published.
   database:
     <<: *server
-    image: wcn-db:0.7.0
+    image: wcn-db:0.8.0
     networks:
       operator:
         ipv4_address: 172.30.30.2
