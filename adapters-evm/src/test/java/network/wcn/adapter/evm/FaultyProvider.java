@@ -12,9 +12,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import network.wcn.adapter.evm.rpc.Hex;
+import network.wcn.anvil.JsonPost;
 
 /**
  * Forwards HTTP requests to a real blockchain provider, and gives wrong answers where a test wants
@@ -34,7 +32,6 @@ final class FaultyProvider implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpServer server;
-  private final HttpClient http = HttpClient.newHttpClient();
   private final URI target;
   private final Map<String, UnaryOperator<JsonNode>> changes = new ConcurrentHashMap<>();
   private final Map<String, Consumer<ArrayNode>> rewrites = new ConcurrentHashMap<>();
@@ -154,21 +151,7 @@ final class FaultyProvider implements AutoCloseable {
         parameters.set(i, frozenAt.orElse(parameters.get(i)));
       }
     }
-    JsonNode answer;
-    try {
-      answer =
-          JSON.readTree(
-              http.send(
-                      HttpRequest.newBuilder(target)
-                          .header("Content-Type", "application/json")
-                          .POST(HttpRequest.BodyPublishers.ofString(request.toString()))
-                          .build(),
-                      HttpResponse.BodyHandlers.ofByteArray())
-                  .body());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IOException("interrupted", e);
-    }
+    JsonNode answer = JSON.readTree(JsonPost.send(target, request.toString()));
     Optional<String> refusal =
         refusals.getOrDefault(method, _ -> Optional.empty()).apply(parameters);
     if (refusal.isPresent()) {
@@ -185,6 +168,5 @@ final class FaultyProvider implements AutoCloseable {
   @Override
   public void close() {
     server.stop(0);
-    http.shutdownNow();
   }
 }

@@ -10,12 +10,11 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import network.wcn.adapter.evm.rpc.DirectRpc;
 import network.wcn.adapter.evm.rpc.Hex;
-import network.wcn.adapter.evm.rpc.HttpRpc;
 import network.wcn.adapter.evm.rpc.JsonRpc;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.tck.process.ChildProcess;
@@ -33,7 +32,7 @@ final class Geth implements AutoCloseable {
   private static final String DEVELOPER = "0x71562b71999873db5b286df957af199ec94617f7";
 
   private final int port = TestPorts.reserve();
-  private final JsonRpc rpc = new HttpRpc(url(), Duration.ofMinutes(1));
+  private final JsonRpc rpc = new DirectRpc(url());
   private final ChildProcess process;
 
   Geth(String... options) {

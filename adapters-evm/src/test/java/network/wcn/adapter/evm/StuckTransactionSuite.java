@@ -27,8 +27,8 @@ import network.wcn.adapter.evm.provider.Providers;
 import network.wcn.adapter.evm.provider.Queries;
 import network.wcn.adapter.evm.provider.Receipt;
 import network.wcn.adapter.evm.provider.UnsignedTransaction;
+import network.wcn.adapter.evm.rpc.DirectRpc;
 import network.wcn.adapter.evm.rpc.Hex;
-import network.wcn.adapter.evm.rpc.HttpRpc;
 import network.wcn.adapter.evm.rpc.JsonRpc;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.adapter.evm.transaction.TransactionJournal;
@@ -73,7 +73,7 @@ abstract class StuckTransactionSuite extends EvmFaultFixture {
   @BeforeEach
   final void prepareChain() {
     URI chain = fundAndStopMining(signer.account());
-    rpc = opened(new HttpRpc(chain, PATIENT));
+    rpc = opened(new DirectRpc(chain));
     provider = opened(new FaultyProvider(chain));
   }
 

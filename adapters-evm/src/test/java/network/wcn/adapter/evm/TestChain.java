@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.adapter.evm.abi.EventAbi;
-import network.wcn.adapter.evm.rpc.HttpRpc;
+import network.wcn.adapter.evm.rpc.DirectRpc;
 import network.wcn.adapter.evm.rpc.JsonRpc;
 import network.wcn.adapter.evm.rpc.JsonRpcException;
 import network.wcn.domain.Bytes;
@@ -33,7 +32,7 @@ public final class TestChain implements AutoCloseable {
 
   private TestChain(DevelopmentChain chain) {
     this.chain = chain;
-    this.rpc = new HttpRpc(chain.httpUrl(), Duration.ofSeconds(30));
+    this.rpc = new DirectRpc(chain.httpUrl());
   }
 
   static TestChain start(String... options) {

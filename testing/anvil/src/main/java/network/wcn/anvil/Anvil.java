@@ -5,9 +5,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +29,6 @@ import network.wcn.domain.identity.OperatorId;
 public final class Anvil implements AutoCloseable {
   public static final long CHAIN_ID = 31_337;
 
-  private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final Pattern LISTENING = Pattern.compile("Listening on \\S*:(\\d+)");
   private static final Pattern RESULT = Pattern.compile("\"result\":\"?([^\"}]*)");
 
@@ -174,13 +170,8 @@ public final class Anvil implements AutoCloseable {
     String body =
         "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"%s\",\"params\":[%s]}"
             .formatted(method, parameters);
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port))
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body))
-            .build();
     try {
-      String answer = HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+      String answer = JsonPost.send(URI.create("http://127.0.0.1:" + port), body);
       Matcher result = RESULT.matcher(answer);
       if (result.find()) {
         return result.group(1);
@@ -188,9 +179,6 @@ public final class Anvil implements AutoCloseable {
       throw new IllegalStateException("anvil answers " + method + " with " + answer);
     } catch (IOException e) {
       throw new IllegalStateException("anvil does not answer " + method, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while anvil was asked for " + method, e);
     }
   }
 

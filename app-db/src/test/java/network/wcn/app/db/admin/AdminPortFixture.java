@@ -36,7 +36,6 @@ abstract class AdminPortFixture {
 
   @TempDir Path directory; // set by JUnit
 
-  private final HttpClient client = HttpClient.newHttpClient();
   final AtomicLong nanos = new AtomicLong();
   private final Ticker ticker = nanos::get;
   private final Readiness readiness = new Readiness();
@@ -123,7 +122,11 @@ abstract class AdminPortFixture {
   }
 
   final Answer sendAtOnce(HttpRequest request) throws Exception {
-    HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    // A client that reuses a connection sometimes loses the reply, and does not repeat a POST.
+    HttpResponse<String> response;
+    try (HttpClient client = HttpClient.newHttpClient()) {
+      response = client.send(request, HttpResponse.BodyHandlers.ofString());
+    }
     String body = response.body();
     boolean isJson = body.startsWith("{");
     return new Answer(
