@@ -1,5 +1,6 @@
 package network.wcn.port.storage.engine;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -35,6 +36,7 @@ final class OpenGateTest {
   void closingWaitsForCallsInside() throws InterruptedException {
     gate.enter();
     Thread closing = Thread.ofPlatform().start(() -> gate.close(() -> done.add("closed")));
+    await().until(() -> closing.getState() == Thread.State.WAITING || !closing.isAlive());
     done.add("inside");
     gate.leave();
     closing.join();
