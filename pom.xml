@@ -86,8 +86,6 @@
     <wcn.it.forks.waiting>2</wcn.it.forks.waiting>
     <!-- A pattern for the extended test classes during which no other test runs. -->
     <wcn.it.alone>none</wcn.it.alone>
-    <!-- True in modules with few but long tests, which then start before the others. -->
-    <wcn.test.first>false</wcn.test.first>
     <!-- The profile "harness" makes Javadoc jars only for the client, to save time. -->
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <wcn.javadoc.skip>${maven.javadoc.skip}</wcn.javadoc.skip>

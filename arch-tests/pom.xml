@@ -14,10 +14,6 @@
   <name>arch-tests</name>
   <description>The module table as ArchUnit rules.</description>
 
-  <properties>
-    <wcn.test.first>true</wcn.test.first>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>

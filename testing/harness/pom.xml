@@ -16,7 +16,6 @@
   <description>What the tests of all modules share, and the program that runs them.</description>
 
   <properties>
-    <wcn.test.first>true</wcn.test.first>
     <!-- What Error Prone needs in JavaLintTest. -->
     <wcn.test.options>
       -Xms1g -XX:ReservedCodeCacheSize=128m

@@ -16,7 +16,6 @@
   <description>The whole cluster from one seed.</description>
 
   <properties>
-    <wcn.test.first>true</wcn.test.first>
     <!-- Runs take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
     <!-- Each seeded bug loads all classes anew, and is over before the full compiler pays. -->

@@ -34,25 +34,24 @@ final class BuiltModule {
    *
    * @param alone selects either the tests that need the machine for themselves, or the others
    */
-  List<Fork> forks(Tier tier, List<String> properties, boolean alone) throws IOException {
+  List<Fork> forks(Tier tier, List<String> properties, Durations durations, boolean alone)
+      throws IOException {
     List<String> classes =
         testClasses(tier).stream().filter(name -> runsAlone(tier, name) == alone).toList();
     String prefix = tier == Tier.EXTENDED ? "extended." : "";
-    int count = Math.min(number(prefix + "forks"), classes.size());
+    List<List<String>> groups = durations.divide(classes, number(prefix + "forks"));
     List<String> options = new ArrayList<>();
     options.add("@" + target.resolve("test.options"));
     options.add("-XX:TieredStopAtLevel=" + number(prefix + "compiler"));
     options.addAll(properties);
     options.addAll(List.of("-cp", classPath()));
-    return IntStream.range(0, count)
+    return IntStream.range(0, groups.size())
         .mapToObj(index ->
             new Fork(
                 directory,
                 options,
                 tier,
-                IntStream.iterate(index, i -> i < classes.size(), i -> i + count)
-                    .mapToObj(classes::get)
-                    .toList(),
+                groups.get(index),
                 directory.resolve(
                     "target/%s-reports/%s%d".formatted(tier, alone ? "alone-" : "", index + 1)),
                 Duration.ofSeconds(number("timeoutSeconds"))))
@@ -62,11 +61,6 @@ final class BuiltModule {
   private boolean runsAlone(Tier tier, String testClass) {
     return tier == Tier.EXTENDED
         && testClass.matches(".*\\.(" + settings.getProperty("extended.alone") + ")");
-  }
-
-  /** Returns whether the module's tests take much longer than their number suggests. */
-  boolean startsFirst() {
-    return Boolean.parseBoolean(settings.getProperty("first"));
   }
 
   private int number(String setting) {

@@ -23,14 +23,6 @@ record Fork(
     Duration timeout) {
   private static final Duration THREAD_DUMP_TIMEOUT = Duration.ofSeconds(30);
 
-  /** Roughly how many classes of unit tests take as long as one class of integration tests. */
-  private static final int INTEGRATION_TEST_COST = 10;
-
-  /** Estimates how long this takes, compared with other forks. */
-  int cost() {
-    return classes.stream().mapToInt(name -> name.endsWith("IT") ? INTEGRATION_TEST_COST : 1).sum();
-  }
-
   Path output() {
     return reports.resolve("output.txt");
   }

@@ -27,11 +27,15 @@ record Results(List<Result> all) {
     SKIPPED
   }
 
-  /** One test, with the stack trace of its failure or the reason why it was skipped. */
-  record Result(String test, Outcome outcome, String detail) {}
+  /**
+   * One test, with the stack trace of its failure or the reason why it was skipped.
+   *
+   * @param testClass the qualified name of its top-level class
+   */
+  record Result(String test, Outcome outcome, String detail, String testClass, double seconds) {}
 
   static Results failure(String test, String detail) {
-    return new Results(List.of(new Result(test, Outcome.FAILED, detail)));
+    return new Results(List.of(new Result(test, Outcome.FAILED, detail, test, 0)));
   }
 
   /** Reads all reports in a directory, which need not exist. */
@@ -71,13 +75,15 @@ record Results(List<Result> all) {
   private static Result resultOf(Element test) {
     String name =
         test.getAttribute("classname").replaceFirst(".*\\.", "") + "." + test.getAttribute("name");
-    return failureOf(test)
-        .map(failure -> new Result(name, Outcome.FAILED, failure.getTextContent()))
-        .or(() ->
-            elements(test, "skipped")
-                .findFirst()
-                .map(skipped -> new Result(name, Outcome.SKIPPED, reasonOf(skipped))))
-        .orElse(new Result(name, Outcome.PASSED, ""));
+    Optional<String> failure = failureOf(test).map(Element::getTextContent);
+    Optional<String> skipped = elements(test, "skipped").findFirst().map(Results::reasonOf);
+    Outcome unlessFailed = skipped.isPresent() ? Outcome.SKIPPED : Outcome.PASSED;
+    return new Result(
+        name,
+        failure.isPresent() ? Outcome.FAILED : unlessFailed,
+        failure.or(() -> skipped).orElse(""),
+        test.getAttribute("classname").replaceFirst("\\$.*", ""),
+        Double.parseDouble("0" + test.getAttribute("time").replace(",", "")));
   }
 
   private static Optional<Element> failureOf(Element test) {
@@ -131,7 +137,7 @@ record Results(List<Result> all) {
       }
     }
     if (longTests > 0) {
-      lines.add("Skipped: " + longTests + " tests that run only with ./wcn test --long");
+      lines.add("Skipped: " + longTests + " tests that only ./wcn test --long runs");
     }
     for (Result failed : with(Outcome.FAILED)) {
       lines.add("FAILED: " + failed.test());

@@ -12,10 +12,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
 /** Runs the tests of all modules, a few JVMs at a time, and prints every failure and the totals. */
 public final class TestRun {
+  private static final Path DURATIONS = Path.of("testing/harness/durations");
+  private static final String RECORDING = "-Dwcn.test.record";
 
   private TestRun() {}
 
@@ -57,20 +58,23 @@ public final class TestRun {
 
   private static Results run(Tier tier, List<Path> modules, List<String> properties)
       throws IOException, InterruptedException, ExecutionException {
-    List<Fork> first = new ArrayList<>();
-    List<Fork> others = new ArrayList<>();
+    Path record = DURATIONS.resolve(tier + ".txt");
+    Durations durations = Durations.read(record);
+    List<Fork> together = new ArrayList<>();
     List<Fork> alone = new ArrayList<>();
     for (Path directory : modules) {
       BuiltModule module = new BuiltModule(directory);
-      List<Fork> group = module.startsFirst() ? first : others;
-      group.addAll(module.forks(tier, properties, /* alone= */ false));
-      alone.addAll(module.forks(tier, properties, /* alone= */ true));
+      together.addAll(module.forks(tier, properties, durations, /* alone= */ false));
+      alone.addAll(module.forks(tier, properties, durations, /* alone= */ true));
     }
     // The longest forks start first, so that no core is idle at the end.
-    others.sort(Comparator.comparingInt(Fork::cost).reversed());
-    Results results = run(Stream.concat(first.stream(), others.stream()).toList());
+    together.sort(Comparator.comparingDouble(fork -> -durations.secondsOf(fork.classes())));
+    Results results = run(together);
     for (Fork fork : alone) {
       results = results.plus(run(List.of(fork)));
+    }
+    if (properties.contains(RECORDING)) {
+      Durations.of(results).write(record);
     }
     return results.all().isEmpty()
         ? Results.failure(tier.toString(), "No tests were found.")
