@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import network.wcn.domain.Bytes;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.tck.chain.ContractPackages;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class ContractCodeIT {
   private static final Path CONTRACTS = TestChain.ROOT.resolve("adapters-evm/contracts");
 
   @Test
+  @IfChanged("adapters-evm/contracts")
   void artifactsAreWhatTheSourcesCompileTo(@TempDir Path fresh) throws Exception {
     Path modules = ContractPackages.install(TestChain.ROOT);
     ProcessBuilder compiler =

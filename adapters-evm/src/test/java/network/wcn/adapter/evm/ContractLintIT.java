@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.tck.chain.ContractPackages;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class ContractLintIT {
   private static final Path LINT = CONTRACTS.resolve("lint");
 
   @Test
+  @IfChanged("adapters-evm/contracts")
   void solhintHasNoWarning() throws Exception {
     assertPasses(
         new ProcessBuilder(

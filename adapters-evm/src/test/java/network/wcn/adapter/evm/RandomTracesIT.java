@@ -12,11 +12,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.adapter.evm.abi.ContractArtifact;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the smart contract and its rules in Java agree on many random calls. */
 @Extended
+@IfChanged({"adapters-evm/contracts", "core-domain/src/main/java/network/wcn/domain/membership"})
 class RandomTracesIT {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int TRACES = Integer.getInteger("wcn.traces", 60);

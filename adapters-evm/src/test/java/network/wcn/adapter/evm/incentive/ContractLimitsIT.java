@@ -37,6 +37,7 @@ import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.StakeLock;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -44,6 +45,7 @@ import org.junit.jupiter.api.Test;
 
 /** What random histories do not reach: gas at the limits, roles, pauses and emergencies. */
 @Extended
+@IfStakingChanged
 class ContractLimitsIT {
   @AutoClose private static final IncentiveChain CHAIN = new IncentiveChain();
   private static final OperatorId OWNER = account(1);

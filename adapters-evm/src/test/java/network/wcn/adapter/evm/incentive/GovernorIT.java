@@ -26,6 +26,7 @@ import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.open.Proposal;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 
 /** What one staker, or one accepted proposal, can do to the votes of an open network. */
 @Extended
+@IfStakingChanged
 class GovernorIT {
   private static final VotingRules RULES = VotingRules.DEFAULTS;
   private static final IncentiveCall HARMLESS = new OpenCall.SetExpelled(operator(99), true);

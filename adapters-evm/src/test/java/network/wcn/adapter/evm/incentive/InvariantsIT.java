@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import network.wcn.adapter.evm.abi.ContractArtifact;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Tests each {@link Invariant} with random sequences of calls to every function. */
 @Extended
+@IfStakingChanged
 class InvariantsIT {
   @Test
   void noSequenceOfCallsBreaksAPromise() {

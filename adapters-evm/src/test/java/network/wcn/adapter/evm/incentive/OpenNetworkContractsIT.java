@@ -40,6 +40,7 @@ import network.wcn.domain.open.Proposal;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Step;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** The contracts of an open network: by seeded histories, and by examples of what those miss. */
 @Extended
+@IfStakingChanged
 class OpenNetworkContractsIT {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES =

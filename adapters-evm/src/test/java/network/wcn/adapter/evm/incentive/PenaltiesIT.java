@@ -16,6 +16,7 @@ import network.wcn.domain.incentive.OracleQuorum;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.Role;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Penalties and the oracles' quorum in the performance manager. */
 @Extended
+@IfStakingChanged
 class PenaltiesIT {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = Integer.getInteger("wcn.histories", 4);

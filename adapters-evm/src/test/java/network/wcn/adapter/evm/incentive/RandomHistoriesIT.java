@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Set;
 import java.util.TreeSet;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** The domain and the contracts give the same verdict, error and amount for every call. */
 @Extended
+@IfStakingChanged
 class RandomHistoriesIT {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = Integer.getInteger("wcn.histories", 8);

@@ -29,6 +29,7 @@ import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AutoClose;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What strangers try against the members of an open network. */
 @Extended
+@IfStakingChanged
 class StrangersIT {
   @AutoClose private static final OpenChain open = new OpenChain(8);
   private static final IncentiveChain chain = open.chain;

@@ -44,6 +44,7 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.open.Backing;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.port.incentive.OpenNetworkReader;
@@ -60,6 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
  * has locked 250,000 WCT. Every lock is permanent, so weights relate as amounts do.
  */
 @Extended
+@IfStakingChanged
 class DelegationCommandsIT {
   private static final String BACK = "operator delegation back ";
   private static final String CLUSTER_KEY = "05".repeat(32);

@@ -30,6 +30,7 @@ import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.open.Roster;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.OpenNetworkReader;
 import network.wcn.port.incentive.PerformanceReader;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who may do what, how that changes hands, and the upgrade of released contracts. */
 @Extended
+@IfStakingChanged
 class GovernanceCommandsIT {
   private static final String STATUS = "admin incentives status";
   private static final String RELEASE_0_3_0 = "bb616871";

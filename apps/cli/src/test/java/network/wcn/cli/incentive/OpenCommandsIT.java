@@ -23,6 +23,7 @@ import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.incentive.VotingRules;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.port.cluster.CallReceipt;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * guardian.
  */
 @Extended
+@IfStakingChanged
 class OpenCommandsIT {
   private static final String OPEN = "admin open --guardian " + address(BOB);
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator goes through each step of the penalties. */
 @Extended
+@IfStakingChanged
 class PenaltyCommandsIT {
   private static final String STATUS = "admin incentives status";
 

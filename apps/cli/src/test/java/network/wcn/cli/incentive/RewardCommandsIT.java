@@ -29,6 +29,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.port.incentive.PerformanceReader;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OperatorDataCodec;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's way from its registration to its rewards, and its owner's part in it. */
 @Extended
+@IfStakingChanged
 class RewardCommandsIT {
   private static final OperatorId OPERATOR = RewardNetwork.OPERATOR;
 

@@ -10,6 +10,7 @@ import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfStakingChanged;
 import network.wcn.port.incentive.IncentiveContracts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * on a local chain, with a checkpoint of their StakeWeight before each change.
  */
 @Extended
+@IfStakingChanged
 class StakingHistoriesIT {
   @Test
   void fourYearsPayWhatThePublishedContractsPaid() {
