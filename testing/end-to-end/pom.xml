@@ -17,7 +17,7 @@
 
   <properties>
     <!-- The 16 processes of a devnet would take nearly all CPU time from other tests. -->
-    <wcn.it.alone>DevnetIT|QuickStartIT|ReleasedCallsIT|RewardEpochIT</wcn.it.alone>
+    <wcn.it.alone>DevnetIT|ReleasedCallsIT|VoterDevnetIT</wcn.it.alone>
   </properties>
 
   <dependencies>

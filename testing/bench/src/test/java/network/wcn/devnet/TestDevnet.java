@@ -114,6 +114,11 @@ final class TestDevnet implements AutoCloseable {
             "--yes");
   }
 
+  void allowUnlimitedTtls() {
+    CommandRun _ = owner("admin", "settings", "set", "--max-ttl", "unlimited", "--yes");
+    awaitEveryNode();
+  }
+
   void allowVerifiedNamespaces() {
     CommandRun _ = owner("admin", "settings", "set", "--verified-namespaces", "true", "--yes");
     awaitEveryNode();

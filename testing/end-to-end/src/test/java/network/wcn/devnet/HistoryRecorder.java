@@ -1,5 +1,7 @@
 package network.wcn.devnet;
 
+import static network.wcn.harness.Waiting.await;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,6 +30,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.tck.process.ChildProcess;
 
 /** Lets callers with different clocks read and write the same few keys, and notes every answer. */
 final class HistoryRecorder implements AutoCloseable {
@@ -37,6 +40,7 @@ final class HistoryRecorder implements AutoCloseable {
   private static final int VERSION_STEP = 20;
 
   private static final int KEYS = 12;
+  private static final int OPERATIONS_PER_FAULT = 300;
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMillis(100);
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration BACKOFF = Duration.ofMillis(200);
@@ -168,15 +172,37 @@ final class HistoryRecorder implements AutoCloseable {
     return entries.stream().filter(entry -> entry.failed() == failed).count();
   }
 
-  /** Lets the callers end, and writes the history. */
-  void finish(Path file) throws IOException {
+  /** Waits until the callers have got some more answers. */
+  void awaitOperations() {
+    long goal = count(false) + OPERATIONS_PER_FAULT;
+    await("the network does not serve")
+        .atMost(Duration.ofMinutes(3))
+        .until(() -> count(false) >= goal);
+  }
+
+  /** Lets the callers end, and returns the checker's exit status. */
+  int check(String name) throws IOException, InterruptedException {
     callers.close();
     ObjectMapper json = new ObjectMapper();
     List<String> lines = new ArrayList<>();
     for (Entry entry : entries) {
       lines.add(json.writeValueAsString(entry));
     }
-    Files.write(file, lines);
+    System.out.println(name + ": " + count(true) + " operations failed");
+    return check(
+        Files.write(Files.createDirectories(GoProgram.RESULTS).resolve(name + ".jsonl"), lines));
+  }
+
+  /** Has Porcupine check a history, and write a page that shows it beside the file. */
+  static int check(Path file) throws IOException, InterruptedException {
+    String page = file.toString().replace(".jsonl", ".html");
+    try (ChildProcess checker =
+        ChildProcess.start(
+            new ProcessBuilder(GoProgram.build("checker").toString(), file.toString(), page))) {
+      int status = checker.awaitExit();
+      System.out.println(checker.lines());
+      return status;
+    }
   }
 
   @Override

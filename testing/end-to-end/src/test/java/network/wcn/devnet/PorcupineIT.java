@@ -1,5 +1,7 @@
 package network.wcn.devnet;
 
+import static network.wcn.devnet.GoProgram.ILLEGAL;
+import static network.wcn.devnet.GoProgram.LEGAL;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -14,7 +16,6 @@ import network.wcn.cli.Main;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.CommandRun;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,23 +29,10 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class PorcupineIT {
-  private static final Path RESULTS = Path.of("target/porcupine").toAbsolutePath();
-  private static final Path CHECKER = RESULTS.resolve("checker");
   private static final Class<?> NODE_MAIN = network.wcn.app.node.Main.class;
-  private static final int LEGAL = 0;
-  private static final int ILLEGAL = 1;
-  private static final int OPERATIONS_PER_FAULT = 300;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   @TempDir Path directory;
-
-  @BeforeAll
-  static void buildTheChecker() throws IOException, InterruptedException {
-    Files.createDirectories(RESULTS);
-    ChildProcess.run(
-        new ProcessBuilder("go", "build", "-buildvcs=false", "-o", CHECKER.toString())
-            .directory(Path.of("src/test/go/checker").toFile()));
-  }
 
   @Test
   void killsPausesCutsWrongClocksAndAMigrationLeaveALegalHistory() throws Exception {
@@ -53,10 +41,9 @@ class PorcupineIT {
         HistoryRecorder history = new HistoryRecorder(network)) {
       network.shortenWaits();
       // Otherwise a bump may hide a plain write while a replica is down.
-      CommandRun _ = network.owner("admin", "settings", "set", "--max-ttl", "unlimited", "--yes");
-      network.awaitEveryNode();
+      network.allowUnlimitedTtls();
       history.startCallers();
-      awaitOperations(history);
+      history.awaitOperations();
 
       killDatabases(network, history, "1/db", "2/db");
       killDatabases(network, history, "3/db", "4/db");
@@ -67,7 +54,7 @@ class PorcupineIT {
       CommandRun _ = network.devnet("join");
       killDatabases(network, history, "2/db", "3/db");
 
-      assertEquals(LEGAL, check(history, "faults"));
+      assertEquals(LEGAL, history.check("faults"));
     }
   }
 
@@ -86,7 +73,7 @@ class PorcupineIT {
       each(network, "start", "3/db", "4/db", "5/db");
       callUntilAnswered(history, after);
 
-      assertEquals(ILLEGAL, check(history, "seeded-bug-" + before));
+      assertEquals(ILLEGAL, history.check("seeded-bug-" + before));
     }
   }
 
@@ -102,7 +89,8 @@ class PorcupineIT {
     }
     lines.add(count.formatted(nextCount, 100, false));
 
-    assertEquals(status, check(Files.write(directory.resolve("unknown.jsonl"), lines)));
+    assertEquals(
+        status, HistoryRecorder.check(Files.write(directory.resolve("unknown.jsonl"), lines)));
   }
 
   private static void callUntilAnswered(HistoryRecorder history, String kind) {
@@ -113,28 +101,28 @@ class PorcupineIT {
 
   private static void killDatabases(TestDevnet network, HistoryRecorder history, String... names) {
     each(network, "kill", names);
-    awaitOperations(history);
+    history.awaitOperations();
     each(network, "start", names);
-    awaitOperations(history);
+    history.awaitOperations();
   }
 
   private static void pause(TestDevnet network, HistoryRecorder history, String... names)
       throws IOException, InterruptedException {
     signal(network, "-STOP", names);
-    awaitOperations(history);
+    history.awaitOperations();
     signal(network, "-CONT", names);
-    awaitOperations(history);
+    history.awaitOperations();
   }
 
   /** The clients are in Europe: first on the side of the majority, then on the other. */
   private static void cutOffRegions(TestDevnet network, HistoryRecorder history) {
     CommandRun _ = network.devnet("cut", "us");
-    awaitOperations(history);
+    history.awaitOperations();
     CommandRun _ = network.devnet("cut", "eu");
     long failed = history.count(true);
     await("a minority serves").atMost(TIMEOUT).until(() -> history.count(true) > failed + 20);
     CommandRun _ = network.devnet("cut", "none");
-    awaitOperations(history);
+    history.awaitOperations();
   }
 
   private static void runWithWrongClock(
@@ -148,8 +136,8 @@ class PorcupineIT {
     try (ChildProcess faked = ChildProcess.start(builder)) {
       int port = network.file().find(node).server().metricsPort();
       await("no " + node).atMost(TIMEOUT).until(() -> Devnet.page(port, "/ping").isPresent());
-      awaitOperations(history);
-      awaitOperations(history);
+      history.awaitOperations();
+      history.awaitOperations();
       // The node is a child of faketime, which removes its semaphore only if it exits by itself.
       faked.handle().children().forEach(ProcessHandle::destroyForcibly);
       faked.handle().onExit().join();
@@ -172,31 +160,6 @@ class PorcupineIT {
     }
   }
 
-  private static void awaitOperations(HistoryRecorder history) {
-    long goal = history.count(false) + OPERATIONS_PER_FAULT;
-    await("the network does not serve").atMost(TIMEOUT).until(() -> history.count(false) >= goal);
-  }
-
-  /** Returns the checker's exit status. History and page stay in {@link #RESULTS}. */
-  private static int check(HistoryRecorder history, String name)
-      throws IOException, InterruptedException {
-    Path file = RESULTS.resolve(name + ".jsonl");
-    history.finish(file);
-    System.out.println(name + ": " + history.count(true) + " operations failed");
-    return check(file);
-  }
-
-  private static int check(Path file) throws IOException, InterruptedException {
-    Path page = Path.of(file.toString().replace(".jsonl", ".html"));
-    try (ChildProcess checker =
-        ChildProcess.start(
-            new ProcessBuilder(CHECKER.toString(), file.toString(), page.toString()))) {
-      int status = checker.awaitExit();
-      System.out.println(checker.lines());
-      return status;
-    }
-  }
-
   /** A set from a distant client arrives after a TTL change and an increment. */
   @ParameterizedTest
   @CsvSource({"200, " + LEGAL, "101, " + ILLEGAL})
@@ -209,6 +172,7 @@ class PorcupineIT {
             line.formatted("expire", 300, 3, 4),
             line.formatted("bump", 101, 5, 6),
             line.formatted("get", read, 8, 9));
-    assertEquals(status, check(Files.write(directory.resolve("hidden.jsonl"), lines)));
+    assertEquals(
+        status, HistoryRecorder.check(Files.write(directory.resolve("hidden.jsonl"), lines)));
   }
 }

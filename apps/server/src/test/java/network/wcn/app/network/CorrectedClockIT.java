@@ -8,21 +8,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.harness.Extended;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** All machines run once with their clocks ahead, and then with the correct time. */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(1_800)
 @Extended
 class CorrectedClockIT {
   @TempDir private Path directory;
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void writesTakeEffectAfterARoughAndThenAnExactCorrection() throws IOException {
     Duration rough = Duration.ofSeconds(170);
     try (MachineProcesses machines = new MachineProcesses(directory, 1, "rocksdb")) {
@@ -42,8 +44,15 @@ class CorrectedClockIT {
     }
   }
 
+  static List<Arguments> networks() {
+    return List.of(
+            Arguments.of(1, "rocksdb", Duration.ofHours(2)),
+            Arguments.of(3, "lmdb", Duration.ofDays(3_650)))
+        .subList(0, TestTier.size(1, 2));
+  }
+
   @ParameterizedTest
-  @CsvSource({"1,rocksdb,PT2H", "3,lmdb,P3650D"})
+  @MethodSource("networks")
   void recordsSurviveAndLaterWritesTakeEffect(int count, String engine, Duration error)
       throws IOException {
     try (MachineProcesses machines = new MachineProcesses(directory, count, engine)) {

@@ -16,15 +16,16 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Fills the disks of all three machines with permanent records, and empties them again. */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+@Extended
 class FullDisksIT {
   private final List<Path> mounted = new ArrayList<>();
   private final Random random = new Random(1);
@@ -59,8 +60,12 @@ class FullDisksIT {
     }
   }
 
+  static List<String> engines() {
+    return TestTier.isLong() ? List.of("rocksdb", "lmdb") : List.of("rocksdb");
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"rocksdb", "lmdb"})
+  @MethodSource("engines")
   void deletesEmptyAllReplicasEvenOneThatMissedThem(String engine) throws Exception {
     try (MachineProcesses machines = new MachineProcesses(directory, 3, engine)) {
       for (int machine : machines.all()) {

@@ -17,16 +17,16 @@ import java.util.Random;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** All machines are killed, days pass, and they come back in any order with any disks. */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(1_800)
 @Extended
 class PowerCutIT {
@@ -59,6 +59,7 @@ class PowerCutIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void twoOfThreeServeAfterAWeekend() throws IOException {
     try (MachineProcesses machines = start(3, "rocksdb")) {
       writeBeforeTheWeekend(machines);
@@ -69,8 +70,12 @@ class PowerCutIT {
     }
   }
 
+  static List<Boolean> startOrders() {
+    return TestTier.isLong() ? List.of(true, false) : List.of(true);
+  }
+
   @ParameterizedTest
-  @ValueSource(booleans = {false, true})
+  @MethodSource("startOrders")
   void aWeekendAndOneDiskLoseNothing(boolean holderStartsLast) throws IOException {
     try (MachineProcesses machines = start(3, "rocksdb")) {
       writeBeforeTheWeekend(machines);
@@ -96,6 +101,7 @@ class PowerCutIT {
   /** Each round keeps what one of a write's holders has, and does anything to the other disks. */
   @ParameterizedTest
   @CsvSource({"3, rocksdb", "3, lmdb", "5, rocksdb", "5, lmdb"})
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void whatOneDiskHoldsIsRead(int count, String engine) throws IOException {
     long seed = Seeds.first(1);
     Random random = new Random(Objects.hash(seed, count, engine));

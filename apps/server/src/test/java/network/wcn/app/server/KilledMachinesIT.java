@@ -32,7 +32,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines as processes, which are killed, lose their data, or are split into separate servers. */
-@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(900)
 @Extended
 class KilledMachinesIT {
@@ -115,15 +114,16 @@ class KilledMachinesIT {
   }
 
   @Test
-  void aNetworkIsFoundedOnceWhateverMachinesLose() throws IOException {
-    start(2, 1);
-    awaitAbstaining(1, "waiting for " + machines.voter(0).hostAndPort());
-    kill(1);
-    start(0, 1);
+  void aMachineThatLosesItsDataKeepsTheNetworkAndItsWrites() throws IOException {
+    start(0, 1, 2);
     awaitReady(0, 1, 2);
-    Bootstrap first = bootstrap(0);
 
-    // Only 0 and 2 get the value. Then 0 loses it, and must not answer "nothing" together with 1.
+    loseAMachineThatHasAWrite();
+  }
+
+  /** Only 0 and 2 get a value. Then 0 loses it, and must not answer "nothing" together with 1. */
+  private void loseAMachineThatHasAWrite() throws IOException {
+    Bootstrap first = bootstrap(0);
     kill(1);
     machines.set(0, "greeting", "hello");
     kill(0);
@@ -133,6 +133,18 @@ class KilledMachinesIT {
     assertEquals(first, bootstrap(0));
     kill(2);
     assertEquals(Optional.of("hello"), machines.get(0, "greeting"));
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void aNetworkIsFoundedOnceWhateverMachinesLose() throws IOException {
+    start(2, 1);
+    awaitAbstaining(1, "waiting for " + machines.voter(0).hostAndPort());
+    kill(1);
+    start(0, 1);
+    awaitReady(0, 1, 2);
+
+    loseAMachineThatHasAWrite();
 
     // Two lose all, and the third is down, then back.
     kill(0, 1);
@@ -175,6 +187,7 @@ class KilledMachinesIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void aFolderIsSplitIntoAnOrdinaryOperatorBesideTheMachines() throws IOException {
     start(0, 1, 2);
     awaitReady(0, 1, 2);
