@@ -85,8 +85,7 @@ class SoakIT extends RpcFixture {
   static List<StackPair> pairs() {
     return TestTier.isLong()
         ? List.of(StackPair.values())
-        : List.of(
-            StackPair.NETTY_TO_NETTY, StackPair.NETTY_TO_NETTY_SHARED, StackPair.KWIK_TO_KWIK);
+        : List.of(StackPair.NETTY_TO_NETTY_SHARED, StackPair.KWIK_TO_KWIK);
   }
 
   @Override

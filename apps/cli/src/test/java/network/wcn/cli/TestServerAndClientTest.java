@@ -37,7 +37,7 @@ class TestServerAndClientTest {
             .start(() -> {
               PrintWriter writer = new PrintWriter(pipe, true);
               serverStatus.complete(
-                  Main.commandLine().setOut(writer).setErr(writer).execute(arguments));
+                  Main.commandLine(arguments).setOut(writer).setErr(writer).execute(arguments));
             });
     announced = new ObjectMapper().readTree(lines.readLine());
   }

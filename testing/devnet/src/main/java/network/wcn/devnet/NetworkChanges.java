@@ -206,13 +206,14 @@ public final class NetworkChanges {
     output.printText("$ ./wcn " + String.join(" ", arguments));
     List<String> all = new ArrayList<>(Arrays.asList(arguments));
     all.addAll(List.of("--yes", "--config", devnet.network().file().toString()));
+    String[] words = all.toArray(String[]::new);
     CommandLine outer = output.command().commandLine();
     PrintWriter err = outer.getErr();
     int status =
-        Main.commandLine()
+        Main.commandLine(words)
             .setOut(output.isJson() ? err : outer.getOut())
             .setErr(err)
-            .execute(all.toArray(String[]::new));
+            .execute(words);
     if (status != ExitStatus.DONE) {
       throw new CommandException(
           "this failed, so nothing more was done: ./wcn " + String.join(" ", arguments));

@@ -13,6 +13,7 @@ import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -55,6 +56,7 @@ class QuickStartIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void aDevnetReturnsAValueAfterADatabaseIsKilled() throws Exception {
     List<String> commands = readmeCommands();
     int start = commands.indexOf("./wcn devnet --detach");

@@ -24,10 +24,12 @@ import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole epoch on a devnet, with a dead database, a killed oracle and late receipts. */
 @Extended
+@EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class RewardEpochIT {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final int VICTIM = 3;

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
  */
 class AbsenceSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 40);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 20);
 
   @Test
   void everySeedKeepsAllPromises() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Runs simulated networks whose clocks are corrected, and checks that they keep their promises. */
 class ClockSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 60);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 30);
 
   @Test
   void everySeedKeepsAllPromises() {

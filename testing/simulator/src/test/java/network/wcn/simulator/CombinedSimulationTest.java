@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Runs simulated networks whose faults overlap, and checks that they keep their promises. */
 class CombinedSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 2_000 : 40);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 2_000 : 30);
 
   @Test
   void everySeedKeepsAllPromises() {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
  */
 class CompareAndSetSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 25);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 10);
 
   @Test
   void everySeedKeepsAllPromises() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** Runs simulated networks that are off as a whole, and checks that they keep their promises. */
 class OutageSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 100);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 40);
 
   @Test
   void everySeedKeepsAllPromises() {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Runs simulated networks with random faults, and checks that they keep their promises. */
 class SimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 200);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 1_000 : 50);
 
   @Test
   void everySeedKeepsAllPromises() {

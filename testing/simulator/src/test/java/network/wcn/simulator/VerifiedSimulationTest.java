@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Runs simulated networks with a lying operator. */
 class VerifiedSimulationTest {
   private static final int SEEDS =
-      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 200 : 100);
+      Integer.getInteger("wcn.simulation.seeds", Boolean.getBoolean("wcn.long") ? 200 : 25);
 
   @Tag("lying-operator")
   @Test

@@ -26,6 +26,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.maintenance.DatabaseBackupProblem;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.port.storage.engine.FileTree;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,8 @@ class BackupFormatTest {
           new RecordCounts(3, 4),
           List.of(),
           Optional.empty());
+
+  private static byte @Nullable [] encrypted;
 
   @TempDir Path directory; // set by JUnit
 
@@ -74,6 +77,14 @@ class BackupFormatTest {
     return dump;
   }
 
+  /** Returns a dump under {@link #SECRET}. Tests share it, because each new salt costs a second. */
+  private Path encryptedDump() throws IOException {
+    if (encrypted == null) {
+      encrypted = Files.readAllBytes(dump(Optional.of(SECRET)));
+    }
+    return Files.write(directory.resolve("some.dump"), encrypted);
+  }
+
   private BackupManifest extract(Path dump, BackupSecret... secrets) throws IOException {
     FileTree.remove(directory.resolve("target"));
     Path target = Files.createDirectory(directory.resolve("target"));
@@ -96,7 +107,7 @@ class BackupFormatTest {
 
   @Test
   void anEncryptedDumpGivesBackEveryFile() throws IOException {
-    BackupManifest manifest = extract(dump(Optional.of(SECRET)), OTHER, SECRET);
+    BackupManifest manifest = extract(encryptedDump(), OTHER, SECRET);
     assertSameFiles();
     assertEquals(new RecordCounts(3, 4), manifest.counts());
     assertEquals("rocksdb", manifest.engine());
@@ -112,7 +123,7 @@ class BackupFormatTest {
 
   @Test
   void anEncryptedDumpShowsNothingOfItsContent() throws IOException {
-    byte[] whole = Files.readAllBytes(dump(Optional.of(SECRET)));
+    byte[] whole = Files.readAllBytes(encryptedDump());
     String text = new String(whole, java.nio.charset.StandardCharsets.ISO_8859_1);
     assertFalse(text.contains("000001.sst"));
     assertFalse(text.contains("created_at"));
@@ -121,13 +132,13 @@ class BackupFormatTest {
   }
 
   @Test
-  void anotherSecretOpensNothing() {
-    assertInvalid(dump(Optional.of(SECRET)), OTHER);
+  void anotherSecretOpensNothing() throws IOException {
+    assertInvalid(encryptedDump(), OTHER);
   }
 
   @Test
-  void withoutASecretTheReasonIsNamed() {
-    Path dump = dump(Optional.of(SECRET));
+  void withoutASecretTheReasonIsNamed() throws IOException {
+    Path dump = encryptedDump();
     BackupException fault = assertThrows(BackupException.class, () -> extract(dump));
     assertEquals(DatabaseBackupProblem.ENCRYPTION_SECRET_MISSING, fault.problem());
   }
@@ -167,7 +178,7 @@ class BackupFormatTest {
 
   @Test
   void aDumpThatIsCutIsRefusedUnlessAllFilesAreThere() throws IOException {
-    Path dump = dump(Optional.of(SECRET));
+    Path dump = encryptedDump();
     byte[] whole = Files.readAllBytes(dump);
     for (int size : new int[] {5, 60, whole.length - 1_000}) {
       Files.write(dump, Arrays.copyOf(whole, size));

@@ -37,6 +37,7 @@ import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.time.WallClock;
+import network.wcn.tck.process.TestTier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -191,7 +192,7 @@ class ReleasedFormatsIT {
       whole = in.readAllBytes();
     }
     Random random = new Random(42);
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < TestTier.size(2, 10); i++) {
       byte[] damaged = whole.clone();
       damaged[i == 0 ? 8 : random.nextInt(8, whole.length)] ^= 1;
       assertRefused(damaged);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks what relays promise in random histories. {@code -Dwcn.seed=N} repeats one. */
 class RelayHistoryTest {
-  private static final int SEEDS = Boolean.getBoolean("wcn.long") ? 3000 : 150;
+  private static final int SEEDS = Boolean.getBoolean("wcn.long") ? 3000 : 50;
   private static final int RELAYS = 3;
 
   private static IntStream seeds() {

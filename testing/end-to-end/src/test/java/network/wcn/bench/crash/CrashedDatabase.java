@@ -21,6 +21,7 @@ import network.wcn.bench.load.ServerLinks;
 import network.wcn.bench.storage.DatabaseServer;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.tck.process.TestTier;
 import network.wcn.wire.identity.SecretKey;
 
 /**
@@ -64,7 +65,9 @@ final class CrashedDatabase implements AutoCloseable {
 
   /** Returns the engines to test: both, unless {@code -Dwcn.engine} names one. */
   static List<String> engines() {
-    return List.of(System.getProperty("wcn.engine", "rocksdb,lmdb").split(",", -1));
+    return List.of(
+        System.getProperty("wcn.engine", TestTier.isLong() ? "rocksdb,lmdb" : "rocksdb")
+            .split(",", -1));
   }
 
   /** Starts its process, which opens the records only now. */

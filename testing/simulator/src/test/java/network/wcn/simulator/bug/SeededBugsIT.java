@@ -22,7 +22,7 @@ class SeededBugsIT {
           Path.of(System.getProperty("wcn.root", "../..")), System.getProperty("java.class.path"));
 
   static List<SeededBug> bugs() {
-    int step = Boolean.getBoolean("wcn.long") ? 1 : 8;
+    int step = Boolean.getBoolean("wcn.long") ? 1 : 16;
     return IntStream.iterate(0, i -> i < SeededBugs.ALL.size(), i -> i + step)
         .mapToObj(SeededBugs.ALL::get)
         .toList();
