@@ -16,6 +16,7 @@
     <module>core-domain</module>
     <module>core-domain/staking</module>
     <module>core-domain/relay</module>
+    <module>core-domain/all</module>
     <module>ports</module>
     <module>testing/anvil</module>
     <module>wire-format</module>
@@ -174,6 +175,11 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-core-domain</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
+        <artifactId>wcn-core-store</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -10,7 +10,7 @@
     <version>0.8.0</version>
   </parent>
 
-  <artifactId>wcn-core-domain</artifactId>
+  <artifactId>wcn-core-store</artifactId>
   <name>core-domain</name>
   <description>Values, rules and decisions of the store.</description>
 

@@ -18,7 +18,7 @@
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-core-domain</artifactId>
+      <artifactId>wcn-core-store</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

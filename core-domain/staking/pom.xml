@@ -22,11 +22,11 @@
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-core-domain</artifactId>
+      <artifactId>wcn-core-store</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-core-domain</artifactId>
+      <artifactId>wcn-core-store</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

@@ -50,6 +50,11 @@
       </dependency>
       <dependency>
         <groupId>network.wcn</groupId>
+        <artifactId>wcn-core-store</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>network.wcn</groupId>
         <artifactId>wcn-core-staking</artifactId>
         <version>${project.version}</version>
       </dependency>

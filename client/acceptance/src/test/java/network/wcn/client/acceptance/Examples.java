@@ -30,6 +30,11 @@ final class Examples {
 
   /** Runs {@code mvn package}. */
   static void build(Path project, String... options) throws IOException, InterruptedException {
+    run(project, Stream.concat(Stream.of("package"), Stream.of(options)).toList());
+  }
+
+  /** Runs Maven with goals and options. */
+  static void run(Path project, List<String> arguments) throws IOException, InterruptedException {
     ProcessBuilder maven =
         new ProcessBuilder(
             Path.of(System.getProperty("wcn.maven.home"), "bin", "mvn").toString(),
@@ -37,9 +42,8 @@ final class Examples {
             "--quiet",
             "--global-settings",
             ROOT.resolve("client/acceptance/src/test/resources/settings.xml").toString(),
-            "-Dmaven.repo.local=" + REPOSITORY,
-            "package");
-    maven.command().addAll(List.of(options));
+            "-Dmaven.repo.local=" + REPOSITORY);
+    maven.command().addAll(arguments);
     Map<String, String> environment = maven.environment();
     environment
         .keySet()
