@@ -340,6 +340,34 @@ class ArchitectureTest {
     ArchitectureRules.isNullMarked("network.wcn..").check(PROJECT);
   }
 
+  /**
+   * A power cut can undo a new directory whose parent was not synced. The exempt classes write
+   * temporary copies, sync a whole tree when it is complete, or keep nothing that is needed.
+   */
+  @Test
+  void directoriesAreCreatedDurably() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "network.wcn.adapter..",
+            "network.wcn.app..",
+            "network.wcn.cli..",
+            "network.wcn.engine..",
+            "network.wcn.gateway..",
+            "network.wcn.relay..")
+        .and()
+        .haveNameNotMatching(
+            ".*\\.(DatabaseBackupReader|Unpacking|KeyValueEngine|LmdbRecordStore|TransactionJournal)(\\$.*)?")
+        .should()
+        .callMethodWhere(
+            describe(
+                "creates a directory without FileTree",
+                call ->
+                    call.getTargetOwner().getPackageName().startsWith("java.")
+                        && call.getName().matches("createDirector(y|ies)|mkdirs?")))
+        .check(PROJECT);
+  }
+
   /** ShellExports starts no threads, and the test kit cannot depend on EntryPoint. */
   @Test
   void everyProgramStartsThroughEntryPoint() {

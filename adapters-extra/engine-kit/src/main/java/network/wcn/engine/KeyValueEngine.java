@@ -72,10 +72,9 @@ public final class KeyValueEngine implements StoreEngine {
     RowStore rows = RowStore.open(opener, directory.data(), /* readOnly= */ false);
     try {
       if (directory.isFresh()) {
-        FileTree.sync(directory.data());
         directory.confirm();
       }
-    } catch (IOException | RuntimeException e) {
+    } catch (RuntimeException e) {
       rows.close();
       throw e;
     }

@@ -25,7 +25,7 @@ record KeptExports(Path directory) {
 
   /** Writes an export, and removes the oldest. */
   void add(ViewBackup backup) throws IOException {
-    Files.createDirectories(directory);
+    FileTree.createDirectories(directory);
     FileTree.replace(directory.resolve(PREFIX + backup.view().version()), backup.encode());
     for (Path old : newestFirst().stream().skip(MAX_FILES).toList()) {
       Files.deleteIfExists(old);

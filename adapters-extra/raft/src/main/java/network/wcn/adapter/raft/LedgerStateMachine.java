@@ -23,6 +23,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
@@ -53,10 +55,12 @@ final class LedgerStateMachine extends BaseStateMachine {
   private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
   private volatile Applied applied = new Applied(Optional.empty(), List.of());
   private final ProgressFile progress;
+  private final RatisDirectories directories;
   private volatile boolean hasFailed;
 
-  LedgerStateMachine(ProgressFile progress) {
-    this.progress = progress;
+  LedgerStateMachine(VoterDirectory directory) {
+    this.progress = directory.progress();
+    this.directories = directory.ratisDirectories();
   }
 
   /** An entry of the log: a command, and the Unix time in seconds at which a voter received it. */
@@ -116,9 +120,43 @@ final class LedgerStateMachine extends BaseStateMachine {
     }
   }
 
+  /** Returns whether the log's directory could be synced. */
+  private boolean syncLog() {
+    try {
+      directories.syncLog();
+      return true;
+    } catch (IOException e) {
+      fail(e);
+      return false;
+    }
+  }
+
+  /** Ratis waits for this before it counts entries as stored. They may be in a new segment. */
+  @Override
+  public CompletableFuture<Void> flush(long logIndex) {
+    try {
+      directories.syncLog();
+      return CompletableFuture.completedFuture(null);
+    } catch (IOException e) {
+      fail(e);
+      return CompletableFuture.failedFuture(e);
+    }
+  }
+
+  /** Makes a new leader's vote for itself durable. {@link VoteSync} does that for other votes. */
+  @Override
+  public void notifyLeaderChanged(RaftGroupMemberId self, @Nullable RaftPeerId leader) {
+    if (self.getPeerId().equals(leader)) {
+      boolean _ = syncLog();
+    }
+  }
+
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
-    recordProgress(reached -> reached.atLeast(term, index).withMembersAt(index));
+    // Ratis has just renamed its list of members into place.
+    if (syncLog()) {
+      recordProgress(reached -> reached.atLeast(term, index).withMembersAt(index));
+    }
   }
 
   private void publish(Optional<GroupState> state, List<ContractEvent> events) {
@@ -145,6 +183,8 @@ final class LedgerStateMachine extends BaseStateMachine {
 
   @Override
   public void reinitialize() throws IOException {
+    // Ratis has just created its directories, or installed a snapshot from the leader.
+    directories.syncAll();
     getLifeCycle().<IOException>startAndTransition(this::loadSnapshot);
   }
 

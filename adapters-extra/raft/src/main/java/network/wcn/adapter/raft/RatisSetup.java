@@ -57,9 +57,6 @@ final class RatisSetup {
             .setMutualTls(true)
             .setProtocols(PeerTls.PROTOCOL)
             .build());
-    AddresseeCheck addressee = new AddresseeCheck(peer(config.self()).getId());
-    GrpcConfigKeys.Server.setServicesCustomizer(
-        parameters, (server, _) -> server.intercept(addressee));
     keepFromExiting();
     GRPC_LOG.setLevel(Level.SEVERE);
   }
@@ -80,6 +77,10 @@ final class RatisSetup {
    * bootstrap ID.
    */
   RaftServer server(VoterDirectory directory, LedgerStateMachine machine) throws IOException {
+    AddresseeCheck addressee = new AddresseeCheck(peer(config.self()).getId());
+    VoteSync voteSync = new VoteSync(directory.ratisDirectories());
+    GrpcConfigKeys.Server.setServicesCustomizer(
+        parameters, (services, _) -> services.intercept(addressee).intercept(voteSync));
     // Other than at bootstrap, a voter learns the members from its log or the leader.
     RaftServer server =
         RaftServer.newBuilder()

@@ -75,7 +75,7 @@ final class Replica implements AutoCloseable {
 
   /** Starts Ratis in a directory that has a bootstrap ID. */
   static Replica start(RatisSetup setup, VoterDirectory directory) throws IOException {
-    LedgerStateMachine stateMachine = new LedgerStateMachine(directory.progress());
+    LedgerStateMachine stateMachine = new LedgerStateMachine(directory);
     RaftServer server = setup.server(directory, stateMachine);
     try {
       server.start();

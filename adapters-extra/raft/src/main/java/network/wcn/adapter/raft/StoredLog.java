@@ -33,10 +33,10 @@ import org.apache.ratis.util.MD5FileUtil;
  */
 final class StoredLog {
   static final String VOTE_FILE = "current/raft-meta";
+  static final String SNAPSHOT_DIRECTORY = "sm";
+  static final String LOG_DIRECTORY = "current";
 
   private static final String MEMBERS_FILE = "current/raft-meta.conf";
-  private static final String SNAPSHOT_DIRECTORY = "sm";
-  private static final String LOG_DIRECTORY = "current";
 
   private final Path root;
 

@@ -143,9 +143,7 @@ public final class VoterDirectory implements AutoCloseable {
 
   static VoterDirectory open(VoterConfig config) throws IOException {
     Path directory = config.directory();
-    if (!Files.isDirectory(directory)) {
-      Files.createDirectories(directory);
-    }
+    FileTree.createDirectories(directory);
     if (!Files.exists(directory.resolve(FORMAT))
         && !Set.of(LOCK, FORMAT + ".partial", "lost+found")
             .containsAll(FileTree.namesIn(directory))) {
@@ -210,8 +208,10 @@ public final class VoterDirectory implements AutoCloseable {
     }
     for (String name : List.of(RAFT, EXPORTS)) {
       if (Files.exists(directory.resolve(name))) {
-        FileTree.remove(Files.createDirectories(damagedDirectory).resolve(name));
+        FileTree.createDirectories(damagedDirectory);
+        FileTree.remove(damagedDirectory.resolve(name));
         Files.move(directory.resolve(name), damagedDirectory.resolve(name));
+        FileTree.sync(damagedDirectory);
       }
     }
     FileTree.sync(directory);
@@ -234,7 +234,13 @@ public final class VoterDirectory implements AutoCloseable {
 
   /** Reads the files of Ratis. The directory must have a bootstrap ID. */
   StoredLog readLog() throws IOException {
-    return StoredLog.read(storage().resolve(bootstrapId.orElseThrow().toString()));
+    return StoredLog.read(ratisDirectories().group());
+  }
+
+  /** Returns where the files of Ratis are. The directory must have a bootstrap ID. */
+  RatisDirectories ratisDirectories() {
+    return new RatisDirectories(
+        storage().toAbsolutePath().resolve(bootstrapId.orElseThrow().toString()));
   }
 
   boolean hasLog() {

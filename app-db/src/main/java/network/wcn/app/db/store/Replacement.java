@@ -77,7 +77,7 @@ public final class Replacement implements AutoCloseable {
     this.database = database;
     this.stagingName = stagingName;
     this.directorySuffix = now.toString().replace(':', '-').replace('.', '-') + suffix;
-    Files.createDirectories(database);
+    FileTree.createDirectories(database);
     requireMovable(database.resolve(DATA));
     // Removes the staging directory of an interrupted attempt.
     close();
@@ -157,7 +157,7 @@ public final class Replacement implements AutoCloseable {
    * stays in {@code restored} until it is moved into place.
    */
   private static void swapFiles(Path database, Path restored, Path replaced) throws IOException {
-    Files.createDirectories(replaced);
+    FileTree.createDirectories(replaced);
     Files.deleteIfExists(restored.resolve(StoreDirectory.LOCK_FILE));
     if (Files.exists(restored.resolve(FORMAT))) {
       // FORMAT is the first new file to move. Until then, all state files here are the old ones.
@@ -169,6 +169,7 @@ public final class Replacement implements AutoCloseable {
     for (String name : FileTree.namesIn(restored)) {
       putInPlace(name, database, restored, replaced);
     }
+    FileTree.sync(replaced);
     FileTree.sync(database);
     Files.delete(restored);
   }
@@ -209,6 +210,7 @@ public final class Replacement implements AutoCloseable {
     Path missing = database.resolve(MISSING);
     if (!Files.isDirectory(missing)) {
       FileTree.sync(Files.write(missing, new byte[0]));
+      FileTree.sync(database);
     }
     deleteKeptDirectories(database, _ -> true);
     FileTree.remove(database.resolve(DATA));

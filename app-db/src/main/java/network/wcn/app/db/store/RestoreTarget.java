@@ -52,7 +52,7 @@ public final class RestoreTarget {
         throw new IOException(
             database + " is a file or a broken link, but ROCKSDB_DIR must be a directory");
       }
-      Files.createDirectories(database);
+      FileTree.createDirectories(database);
     }
     if (!Files.isWritable(database)) {
       throw new IOException(

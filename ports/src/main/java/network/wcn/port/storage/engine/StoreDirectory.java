@@ -64,7 +64,8 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     try {
       if (!Files.isDirectory(directory)) {
         refuseBrokenLink(directory);
-        Files.createDirectory(directory);
+        requireParent(directory);
+        FileTree.createDirectories(directory);
       }
       checkFormat(directory, FileTree.namesIn(directory), format);
       Path root = directory.toRealPath();
@@ -89,6 +90,13 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     }
   }
 
+  /** A missing parent may mean that a disk is not mounted, so it is never created. */
+  private static void requireParent(Path directory) throws IOException {
+    if (Files.notExists(directory.toAbsolutePath().resolveSibling(""))) {
+      throw new NoSuchFileException(directory.toString());
+    }
+  }
+
   private static boolean prepareIfFresh(Path root, StoreFormat format) throws IOException {
     if (Files.exists(root.resolve(FORMAT_FILE))) {
       return false;
@@ -96,7 +104,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     writeDurably(root, PARTIAL_FILE, format);
     // An interrupted creation left no data worth keeping: no write was acknowledged.
     FileTree.remove(root.resolve(DATA_DIRECTORY));
-    Files.createDirectory(root.resolve(DATA_DIRECTORY));
+    FileTree.createDirectories(root.resolve(DATA_DIRECTORY));
     return true;
   }
 
@@ -238,7 +246,10 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   public void confirm() {
     Path formatFile = root.resolve(FORMAT_FILE);
     try {
-      if (!isFresh) {
+      if (isFresh) {
+        // Not every engine syncs the directory in which it has created its files.
+        FileTree.sync(data());
+      } else {
         if (textOf(formatFile).equals(format.text())) {
           return;
         }

@@ -60,7 +60,7 @@ record RoundCount(Path file, int rounds) {
   void add(EpochSamples before, EpochSamples after) {
     int lost = Math.max(0, rounds - roundsIn(before));
     try {
-      Files.createDirectories(file.resolveSibling(""));
+      FileTree.createDirectories(file.resolveSibling(""));
       FileTree.replace(file, Bytes.utf8((lost + roundsIn(after)) + "\n"));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + InputException.describe(e), e);

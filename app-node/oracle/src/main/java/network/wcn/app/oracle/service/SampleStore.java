@@ -58,9 +58,9 @@ public final class SampleStore {
    * later submits a report by hand.
    */
   void create() throws IOException {
-    Files.createDirectories(directory.resolve("samples"));
-    Files.createDirectories(directory.resolve("reports"));
-    Files.createDirectories(directory.resolve("signatures"));
+    FileTree.createDirectories(directory.resolve("samples"));
+    FileTree.createDirectories(directory.resolve("reports"));
+    FileTree.createDirectories(directory.resolve("signatures"));
   }
 
   /**
@@ -226,7 +226,7 @@ public final class SampleStore {
 
   private static void write(Path file, String text) {
     try {
-      Files.createDirectories(file.resolveSibling(""));
+      FileTree.createDirectories(file.resolveSibling(""));
       FileTree.replace(file, Bytes.utf8(text));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file + ": " + InputException.describe(e), e);

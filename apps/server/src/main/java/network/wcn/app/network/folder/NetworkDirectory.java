@@ -168,6 +168,7 @@ public record NetworkDirectory(Path path) {
     }
     requireAbsent(path.resolve(host));
     Files.move(old, path.resolve(host));
+    FileTree.sync(path);
   }
 
   /** Writes a new network. */
@@ -250,6 +251,7 @@ public record NetworkDirectory(Path path) {
     writer.customFiles().write(currentSettings, plan.customSettingsOf(machine));
     if (isNew) {
       Files.move(target, folder);
+      FileTree.sync(path);
     }
   }
 

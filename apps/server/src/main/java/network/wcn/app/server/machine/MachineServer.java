@@ -2,7 +2,6 @@ package network.wcn.app.server.machine;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,6 +31,7 @@ import network.wcn.clientapp.NetworkAccess;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.FileTree;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -170,9 +170,7 @@ public final class MachineServer {
   private void createDataDirectory() {
     Path data = settings.folder().data();
     try {
-      if (!Files.isDirectory(data)) {
-        Files.createDirectory(data);
-      }
+      FileTree.createDirectories(data);
     } catch (IOException e) {
       throw new StartException("Failed to create " + data + ": " + InputException.describe(e));
     }

@@ -15,6 +15,7 @@ import network.wcn.app.db.switching.CopyException;
 import network.wcn.app.db.switching.CopyTarget;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.wire.storage.DataItem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +65,8 @@ final class RestoredRecords {
               .read(cipher, this::add);
       flushBatch();
       Files.deleteIfExists(file.resolveSibling(MachineFolder.AWAITS_RECORDS));
+      // If only the second deletion survived a power cut, the machine would refuse to start.
+      FileTree.sync(file.resolveSibling(""));
       Files.delete(file);
       log.atInfo().addKeyValue("records", recordCount).log("The restored records are loaded");
     } catch (IOException | CopyException | StoreException e) {

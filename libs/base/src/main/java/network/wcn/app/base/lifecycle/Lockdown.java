@@ -9,6 +9,7 @@ import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.environment.SettingType;
+import network.wcn.port.storage.engine.FileTree;
 
 /**
  * Stops servers after a break-in, and keeps them stopped: no server runs while the lockdown file
@@ -53,9 +54,11 @@ public record Lockdown(Path file) {
 
   /** Creates the lockdown file, which stops all servers within a second. */
   public void begin(String reason) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+    Path folder = file.toAbsolutePath().resolveSibling("");
+    FileTree.createDirectories(folder);
     try {
-      Files.writeString(file, reason + "\n");
+      FileTree.sync(Files.writeString(file, reason + "\n"));
+      FileTree.sync(folder);
     } catch (IOException e) {
       // Ignore the failure if the file exists. On a full disk it stays empty, which still stops the
       // servers.
