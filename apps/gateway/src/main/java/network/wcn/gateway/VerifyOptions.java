@@ -31,7 +31,8 @@ final class VerifyOptions {
     }
     if (afterCopy || only) {
       report.beginVerification();
-      Copier.copy(source.get(), new Verifier(copy.get(), report), report);
+      Source again = source.get();
+      Copier.copy(again, new Verifier(copy.get(), report, again.mayOmitKeyTtls()), report);
     }
   }
 }

@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports files that other programs or people have written. */
 class ImportTest {
@@ -26,9 +28,10 @@ class ImportTest {
   private final StringWriter printed = new StringWriter();
   @TempDir private Path directory;
 
-  private int importLines(List<String> lines) throws IOException {
+  private int importLines(List<String> lines, String... options) throws IOException {
+    Path file = Files.write(directory.resolve("in.jsonl"), lines);
     return CopyTest.run(
-        gateway, printed, "import", Files.write(directory.resolve("in.jsonl"), lines));
+        gateway, printed, Stream.concat(Stream.of("import", file), Stream.of(options)).toArray());
   }
 
   private String call(String command) throws IOException {
@@ -53,11 +56,58 @@ class ImportTest {
           .forEach(i -> lines.add(field("other", i, 0)));
     }
 
-    assertEquals(0, importLines(lines), printed::toString);
+    assertEquals(0, importLines(lines, "--verify"), printed::toString);
 
     assertEquals(":2", call("HLEN live"));
     assertEquals(":" + FUTURE, call("PEXPIRETIME live"));
     assertEquals(":0", call("EXISTS expired"));
+  }
+
+  /** Returns a hash that needs two batches, and whose last line has its TTL. */
+  private static List<String> largeHash(long expiry) {
+    return IntStream.rangeClosed(1, 2100)
+        .mapToObj(number -> field("large", number, number == 2100 ? expiry : 0))
+        .toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {FUTURE, PAST})
+  void aLargeHashWhoseLastLineHasItsTtlIsVerified(long expiry) throws IOException {
+    assertEquals(0, importLines(largeHash(expiry), "--verify"), printed::toString);
+
+    assertThat(printed.toString()).contains((expiry == PAST ? 0 : 2100) + " verified, 0 different");
+  }
+
+  @Test
+  void realDifferencesOfSuchAHashAreListed() throws IOException {
+    assertEquals(0, importLines(largeHash(FUTURE)));
+    assertEquals(":1", call("HDEL large 1"));
+    assertEquals("*[:1]", call("HEXPIRE large 1000 FIELDS 1 2"));
+
+    assertEquals(1, importLines(largeHash(FUTURE), "--verify-only"));
+    assertThat(printed.toString())
+        .contains(
+            "{\"key\":\"large\",\"field\":\"1\",\"differs\":\"missing\"}",
+            "{\"key\":\"large\",\"field\":\"2\",\"differs\":\"TTL\"}",
+            "2098 verified, 2 different");
+
+    assertEquals(1, importLines(largeHash(0), "--verify-only"));
+    assertThat(printed.toString()).contains("; 0 verified, 2100 different");
+  }
+
+  @Test
+  void missingFieldsWhoseNamesExceedTheMemoryLimitShareOneLine() throws IOException {
+    String name = "n".repeat(6 << 20);
+    List<String> lines =
+        IntStream.range(0, 4)
+            .mapToObj(i -> "{\"key\":\"h\",\"field\":\"%d%s\",\"value\":\"v\"}".formatted(i, name))
+            .toList();
+
+    assertEquals(1, importLines(lines, "--verify-only"));
+
+    assertThat(printed.toString().lines().filter(line -> line.length() < 1000))
+        .contains("{\"key\":\"h\",\"differs\":\"missing\"}")
+        .anyMatch(line -> line.endsWith("0 verified, 4 different"));
   }
 
   @Test

@@ -54,6 +54,7 @@ public final class Copier {
     Copier copier = new Copier(target, report);
     source.read(copier::add);
     copier.flush(Optional.empty());
+    copier.collections.forEach((name, progress) -> target.endCollection(name, progress.expiry));
     target.finish();
   }
 
@@ -109,7 +110,9 @@ public final class Copier {
     unfinished.clear();
     ofOpen.ifPresent(item -> unfinished.put(item.name(), item));
     while (rememberedBytes > REMEMBERED_BYTES && collections.size() > 1) {
-      rememberedBytes -= collections.pollFirstEntry().getKey().key().size() + KEY_OVERHEAD_BYTES;
+      Map.Entry<Item.Name, Progress> oldest = collections.pollFirstEntry();
+      rememberedBytes -= oldest.getKey().key().size() + KEY_OVERHEAD_BYTES;
+      target.endCollection(oldest.getKey(), oldest.getValue().expiry);
     }
   }
 

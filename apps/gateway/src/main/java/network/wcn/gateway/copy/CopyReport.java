@@ -64,13 +64,14 @@ public final class CopyReport {
     hasListedSkips = skipped.sum() > 0;
   }
 
-  void verified() {
-    verified.increment();
+  void verified(long count) {
+    verified.add(count);
   }
 
-  void differs(Item item, String difference) {
-    different.increment();
-    output.note(ItemJson.identify(item.name(), item.field()).put("differs", difference).toString());
+  /** Prints one line for {@code count} items that differ. */
+  void differs(Item.Name name, Optional<Bytes> field, String difference, long count) {
+    different.add(count);
+    output.note(ItemJson.identify(name, field).put("differs", difference).toString());
   }
 
   /** Resets all counts, because the command begins again. */

@@ -46,6 +46,11 @@ public final class FileSource implements Source {
     }
   }
 
+  @Override
+  public boolean mayOmitKeyTtls() {
+    return true;
+  }
+
   private void read(InputStream in, long sizeBytes, Consumer<Item> consumer) throws IOException {
     LongStringFilter filtered = new LongStringFilter(in);
     try (JsonParser parser = json.createParser(filtered)) {

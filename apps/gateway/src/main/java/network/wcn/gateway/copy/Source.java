@@ -6,4 +6,9 @@ import java.util.function.Consumer;
 public interface Source {
   /** Passes on all items, on the calling thread. */
   void read(Consumer<Item> consumer);
+
+  /** Returns whether the TTL of a hash or set may be missing from some of its items. */
+  default boolean mayOmitKeyTtls() {
+    return false;
+  }
 }

@@ -1,6 +1,7 @@
 package network.wcn.gateway.copy;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Where a copy writes to. It tells the {@link CopyReport} about each item, and throws if it cannot
@@ -14,6 +15,9 @@ public interface Target {
    * Sets the expirations of hashes and sets that are complete. Each is given by one of its items.
    */
   void expireCollections(List<Item> samples);
+
+  /** Called with the final expiration of a hash or set, once no later item can change it. */
+  default void endCollection(Item.Name name, Optional<Long> expiry) {}
 
   /** Called after the last write. Throws if the target has not kept what it was given. */
   default void finish() {}
