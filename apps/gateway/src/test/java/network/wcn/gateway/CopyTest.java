@@ -70,6 +70,26 @@ class CopyTest {
     assertExports(gateway, directory, Files.readAllLines(FORMAT_1));
   }
 
+  /** The gateway's clock is real, so the fixture's keys expire in the year 2100. */
+  @Test
+  void anExportOf070KeepsItsSetsAndMilliseconds(@TempDir Path directory) throws IOException {
+    Path export = FORMAT_1.resolveSibling("export-0.7.0.jsonl");
+
+    succeed(gateway, "import", export, "--verify");
+
+    try (RespClient client = gateway.connect()) {
+      assertThat(
+              client.pipeline(
+                  List.of(
+                      "SMISMEMBER tags red green",
+                      "SCARD team",
+                      "PEXPIRETIME team",
+                      "HPEXPIRETIME cart FIELDS 2 a b")))
+          .containsExactly("*[:1 :1]", ":2", ":4102444800750", "*[:-1 :4102443800125]");
+    }
+    assertExports(gateway, directory, Files.readAllLines(export));
+  }
+
   private void assertExports(TestGateway from, Path directory, List<String> lines)
       throws IOException {
     Path file = directory.resolve("out.jsonl");

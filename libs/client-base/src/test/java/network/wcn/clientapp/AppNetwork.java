@@ -38,8 +38,15 @@ public final class AppNetwork implements AutoCloseable {
 
   /** Returns the variables that name this network, a client and a namespace; a map to add to. */
   public Map<String, String> variables() {
+    return variablesOf(network, running);
+  }
+
+  /** Returns the same for the first {@code running} nodes of any local network. */
+  public static Map<String, String> variablesOf(LocalNetwork network, int running) {
     return variables(
-        IntStream.range(0, running).mapToObj(this::node).collect(Collectors.joining(",")));
+        IntStream.range(0, running)
+            .mapToObj(slot -> node(network, slot))
+            .collect(Collectors.joining(",")));
   }
 
   private static Map<String, String> variables(String nodes) {
@@ -50,7 +57,7 @@ public final class AppNetwork implements AutoCloseable {
             "WCN_NAMESPACE", TestNetwork.NAMESPACE.toString()));
   }
 
-  private String node(int slot) {
+  private static String node(LocalNetwork network, int slot) {
     LinkTarget node = network.node(slot, Api.COORDINATOR);
     return node.peer() + "@127.0.0.1:" + node.address().getPort();
   }

@@ -46,6 +46,7 @@ import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NetworkSettings;
@@ -89,6 +90,7 @@ public final class LocalNetwork implements AutoCloseable {
   private static final long DEFAULT_RESERVE_BYTES = 128 << 20;
 
   private final Path directory;
+  private final String engine;
   private final WallClock clock;
   private final Ticker ticker = Ticker.system();
   private final Map<String, Server> servers = new LinkedHashMap<>();
@@ -121,7 +123,15 @@ public final class LocalNetwork implements AutoCloseable {
 
   public LocalNetwork(Path directory, int running, WallClock clock, NetworkSettings settings)
       throws IOException {
+    this(directory, running, clock, SettingsCodec.encode(settings), "rocksdb");
+  }
+
+  /** {@code engine} is the databases' {@code STORAGE_BACKEND}. */
+  public LocalNetwork(
+      Path directory, int running, WallClock clock, ContractSettings settings, String engine)
+      throws IOException {
     this.directory = directory;
+    this.engine = engine;
     this.clock = clock;
     for (int slot = 0; slot < running; slot++) {
       operators.add(newOperator(slot));
@@ -132,7 +142,7 @@ public final class LocalNetwork implements AutoCloseable {
         new FakeCluster(
             new Genesis(
                 TestNetwork.OWNER,
-                SettingsCodec.encode(settings),
+                settings,
                 IntStream.range(0, OPERATORS).mapToObj(this::entry).toList()),
             clock);
     for (int slot = 0; slot < running; slot++) {
@@ -331,17 +341,20 @@ public final class LocalNetwork implements AutoCloseable {
                 "20000",
                 "STORAGE_FREE_RESERVE_BYTES",
                 String.valueOf(reserveBytes),
+                "STORAGE_BACKEND",
+                engine,
                 "ROCKSDB_DIR",
                 data.toString()));
+    EngineGcTime gcTime = new EngineGcTime(clock);
     start(
         name,
         new DatabaseServer(
                 settings,
-                settings.storage().engine().engine(false, clock, metrics),
+                settings.storage().engine().engine(false, gcTime, metrics),
                 () -> transport(key),
                 metrics,
                 clock,
-                new EngineGcTime(clock),
+                gcTime,
                 ticker)
             ::start);
   }

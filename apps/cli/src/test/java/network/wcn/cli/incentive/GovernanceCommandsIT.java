@@ -48,6 +48,7 @@ class GovernanceCommandsIT {
   private static final String RELEASE_0_4_0 = "218232fd";
   private static final String RELEASE_0_5_0 = "b1a2c68c";
   private static final String RELEASE_0_6_0 = "e9388e0b4";
+  private static final String RELEASE_0_7_0 = "e22e38d34";
 
   @AutoClose private final CommandChain chain = new CommandChain();
 
@@ -168,6 +169,13 @@ class GovernanceCommandsIT {
   void anOpenNetworkOfVersion5WorksOn() throws IOException {
     try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_6_0), keys)) {
       openAndUse(network, RELEASE_0_6_0);
+    }
+  }
+
+  @Test
+  void anOpenNetworkOfVersion6WorksOn() throws IOException {
+    try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_7_0), keys)) {
+      openAndUse(network, RELEASE_0_7_0);
     }
   }
 

@@ -1,0 +1,66 @@
+package network.wcn.gateway;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.client.ClientClocks;
+import network.wcn.client.Records;
+import network.wcn.clientapp.AppNetwork;
+import network.wcn.clientapp.ClientApp;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.onchain.ReleaseSettings;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/** Three real nodes and databases and a gateway in this process, which all use one given clock. */
+final class ClockedNetwork implements AutoCloseable {
+  private static final int REPLICAS = 3;
+
+  final Records records;
+  final RespClient redis;
+
+  private final LocalNetwork servers;
+  private final Lifecycle lifecycle;
+
+  /** The databases are {@code db0} to {@code db2} in {@code directory}. */
+  ClockedNetwork(Path directory, String engine, WallClock clock, NetworkReleases releases)
+      throws IOException {
+    NetworkSettings unlimited = NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED);
+    ContractSettings contract =
+        ReleaseSettings.appliedTo(SettingsCodec.encode(unlimited), releases);
+    servers = new LocalNetwork(directory, REPLICAS, clock, contract, engine);
+    Map<String, String> variables = AppNetwork.variablesOf(servers, REPLICAS);
+    variables.put("GATEWAY_PORT", "0");
+    variables.put("WCN_OPERATION_TIMEOUT_MS", "60000");
+    GatewaySettings settings = GatewaySettings.from(variables);
+    Readiness readiness = new Readiness();
+    lifecycle = new Lifecycle(readiness, Ticker.system());
+    ClientApp app =
+        new ClientApp(
+            settings.app(),
+            () -> ClientClocks.connect(settings.app().network().builder(), clock),
+            lifecycle,
+            readiness);
+    records = app.records();
+    GatewayServer gateway =
+        new GatewayServer(
+            settings, app, () -> Instant.EPOCH.plus(clock.unixMicros(), ChronoUnit.MICROS));
+    redis = new RespClient(gateway.listen().port());
+  }
+
+  @Override
+  public void close() throws IOException {
+    redis.close();
+    lifecycle.shutDown();
+    servers.close();
+  }
+}
