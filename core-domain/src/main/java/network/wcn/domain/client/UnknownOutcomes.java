@@ -1,8 +1,8 @@
 package network.wcn.domain.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.SequencedMap;
 import java.util.Set;
 import network.wcn.domain.operation.Condition;
@@ -59,7 +59,7 @@ public final class UnknownOutcomes {
   private volatile boolean isEmpty = true;
 
   public synchronized void add(Request request) {
-    if (byKey.computeIfAbsent(request.key(), unused -> new HashSet<>()).add(request)
+    if (byKey.computeIfAbsent(request.key(), unused -> new LinkedHashSet<>()).add(request)
         && ++count > MAX_REQUESTS) {
       count -= byKey.pollFirstEntry().getValue().size();
     }
@@ -76,14 +76,14 @@ public final class UnknownOutcomes {
   }
 
   /**
-   * Returns the requests to settle before {@code operation} runs. A plain write needs none, because
-   * it wins in any case.
+   * Returns the requests to settle before {@code operation} runs, for each key in the order in
+   * which they were added. A plain write needs none, because it wins in any case.
    */
   public Set<Request> toSettleBefore(Operation operation) {
     if (isEmpty || operation instanceof Operation.Write) {
       return Set.of();
     }
-    Set<Request> unsettled = new HashSet<>();
+    Set<Request> unsettled = new LinkedHashSet<>();
     if (operation instanceof Operation.Batch batch) {
       batch.parts().forEach(part -> unsettled.addAll(toSettleBefore(part)));
       return unsettled;

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * entry only costs speed. Thread-safe.
  */
 final class RecentKeys {
-  private static final int SLOTS = 4_096;
   private static final int MAX_RECORDS = 16;
   private static final int MAX_BYTES = 512;
 
@@ -36,7 +35,7 @@ final class RecentKeys {
 
   private record Offset(long millis, long atUnixMillis, long atNanos) {}
 
-  private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicReferenceArray<@Nullable Entry> entries;
   private final GuessBackoff absentBackoff = new GuessBackoff();
   private final GuessBackoff unchangedBackoff = new GuessBackoff();
   private final Ticker ticker;
@@ -60,12 +59,13 @@ final class RecentKeys {
     }
   }
 
-  RecentKeys(Ticker ticker) {
+  RecentKeys(int slots, Ticker ticker) {
+    this.entries = new AtomicReferenceArray<>(slots);
     this.ticker = ticker;
   }
 
-  private static int slotOf(MapKey key) {
-    return Math.floorMod(key.hashCode(), SLOTS);
+  private int slotOf(MapKey key) {
+    return Math.floorMod(key.hashCode(), entries.length());
   }
 
   /** Records the replicas' clock offset, from a snapshot read between two client clock readings. */

@@ -17,8 +17,6 @@ import org.jspecify.annotations.Nullable;
  * entry only costs speed. Thread-safe.
  */
 final class RecentUpdates {
-  private static final int SLOTS = 4_096;
-
   /** The limit for a key, and also for a value. */
   private static final int MAX_BYTES = 256;
 
@@ -30,12 +28,16 @@ final class RecentUpdates {
   private record Entry(
       RecordKey key, Optional<LiveRecord> state, boolean hasState, long acknowledgedId) {}
 
-  private final AtomicReferenceArray<@Nullable Entry> entries = new AtomicReferenceArray<>(SLOTS);
+  private final AtomicReferenceArray<@Nullable Entry> entries;
   private final AtomicInteger confidenceInAbsent = new AtomicInteger(MAX_CONFIDENCE);
   private final AtomicInteger confidenceInUnchanged = new AtomicInteger(MAX_CONFIDENCE);
 
-  private static int slotOf(RecordKey key) {
-    return Math.floorMod(key.hashCode(), SLOTS);
+  RecentUpdates(int slots) {
+    this.entries = new AtomicReferenceArray<>(slots);
+  }
+
+  private int slotOf(RecordKey key) {
+    return Math.floorMod(key.hashCode(), entries.length());
   }
 
   private Optional<Entry> find(RecordKey key) {

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException.Kind;
@@ -55,11 +54,13 @@ final class SerialQueues<K, S, R> {
   private final Semaphore room;
   private final Duration timeout;
   private final Ticker ticker;
+  private final TimeoutTimer timer;
 
-  SerialQueues(Semaphore room, Duration timeout, Ticker ticker) {
+  SerialQueues(Semaphore room, Duration timeout, Ticker ticker, TimeoutTimer timer) {
     this.room = room;
     this.timeout = timeout;
     this.ticker = ticker;
+    this.timer = timer;
   }
 
   CompletableFuture<R> submit(K key, S step, Supplier<Rounds<S, R>> rounds) {
@@ -81,12 +82,7 @@ final class SerialQueues<K, S, R> {
     if (isFirst.get()) {
       new Worker(key, rounds.get()).begin(update);
     } else {
-      var unused =
-          update
-              .outcome
-              .copy()
-              .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
-              .whenComplete((result, failure) -> timeOutIfQueued(key, update));
+      timer.onTimeout(update.outcome, timeout, () -> timeOutIfQueued(key, update));
     }
     return update.outcome.whenComplete((result, failure) -> room.release());
   }
@@ -96,9 +92,6 @@ final class SerialQueues<K, S, R> {
    * update's function may be waiting for this one.
    */
   private void timeOutIfQueued(K key, Waiting<S, R> update) {
-    if (update.outcome.isDone()) {
-      return;
-    }
     AtomicBoolean isRemoved = new AtomicBoolean();
     arrived.computeIfPresent(
         key,

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.random.RandomGenerator;
 import network.wcn.domain.client.CombinedUpdate.Applied;
 import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.client.UnknownOutcomes;
@@ -20,21 +21,48 @@ import network.wcn.port.time.Ticker;
  * used for guessing, and the writes whose outcome is unknown. Thread-safe.
  */
 public final class UpdateQueues {
+  /** The size of a real client's caches. */
+  public static final int DEFAULT_CACHE_SLOTS = 4_096;
 
   private final SerialQueues<RecordKey, Step, Applied> records;
   private final SerialQueues<MapKey, KeyRounds.Step, DraftRun.Outcome> keys;
-  private final RecentUpdates recent = new RecentUpdates();
+  private final RecentUpdates recent;
   private final RecentKeys recentKeys;
   private final UnknownOutcomes unknown = new UnknownOutcomes();
-  private final long clientId = new SecureRandom().nextLong();
+  private final long clientId;
   private final AtomicLong sequence = new AtomicLong();
   private final Ticker ticker;
 
+  /** Creates the queues of a real client. */
   public UpdateQueues(int maxWaiting, Duration timeout, Ticker ticker) {
+    this(
+        maxWaiting,
+        timeout,
+        DEFAULT_CACHE_SLOTS,
+        ticker,
+        TimeoutTimer.system(),
+        new SecureRandom());
+  }
+
+  /**
+   * Creates queues whose behaviour depends only on the arguments.
+   *
+   * @param cacheSlots how many records, and how many keys, are remembered for guessing; at least 1
+   * @param random the source of the client's ID, which must differ from that of every other client
+   */
+  public UpdateQueues(
+      int maxWaiting,
+      Duration timeout,
+      int cacheSlots,
+      Ticker ticker,
+      TimeoutTimer timer,
+      RandomGenerator random) {
     Semaphore freeSlots = new Semaphore(maxWaiting);
-    this.records = new SerialQueues<>(freeSlots, timeout, ticker);
-    this.keys = new SerialQueues<>(freeSlots, timeout, ticker);
-    this.recentKeys = new RecentKeys(ticker);
+    this.records = new SerialQueues<>(freeSlots, timeout, ticker, timer);
+    this.keys = new SerialQueues<>(freeSlots, timeout, ticker, timer);
+    this.recent = new RecentUpdates(cacheSlots);
+    this.recentKeys = new RecentKeys(cacheSlots, ticker);
+    this.clientId = random.nextLong();
     this.ticker = ticker;
   }
 

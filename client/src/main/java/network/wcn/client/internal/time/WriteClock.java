@@ -3,6 +3,7 @@ package network.wcn.client.internal.time;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.random.RandomGenerator;
 import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
 import network.wcn.client.internal.Failures;
@@ -20,16 +21,26 @@ import network.wcn.domain.record.TimeToLive;
  * version is higher than any that this client has read for the record. Thread-safe.
  */
 public final class WriteClock {
-  private static final SecureRandom IDS = new SecureRandom();
-
   private final NetworkTime time;
+  private final RandomGenerator random;
   private final OwnExpirations expirations = new OwnExpirations();
 
   @GuardedBy("this")
   private final HybridLogicalClock versions = new HybridLogicalClock();
 
+  /** Creates the clock of a real client. */
   public WriteClock(NetworkTime time) {
+    this(time, new SecureRandom());
+  }
+
+  /**
+   * Creates a clock whose behaviour depends only on the arguments.
+   *
+   * @param random the source of request IDs; must be thread-safe if several threads use this clock
+   */
+  public WriteClock(NetworkTime time, RandomGenerator random) {
     this.time = time;
+    this.random = random;
   }
 
   public RecordVersion nextVersion(RecordKey key) {
@@ -93,6 +104,6 @@ public final class WriteClock {
   }
 
   public RequestId nextRequestId(RecordKey key) {
-    return new RequestId(nextVersion(key), IDS.nextLong());
+    return new RequestId(nextVersion(key), random.nextLong());
   }
 }

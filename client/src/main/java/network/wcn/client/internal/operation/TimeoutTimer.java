@@ -1,0 +1,27 @@
+package network.wcn.client.internal.operation;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/** Tells when a future takes too long. A simulation replaces it, to use its own time. */
+@FunctionalInterface
+public interface TimeoutTimer {
+  /** Runs {@code action} unless {@code future} completes within {@code timeout}. Never blocks. */
+  void onTimeout(CompletableFuture<?> future, Duration timeout, Runnable action);
+
+  /** Returns the timer that uses real time. */
+  static TimeoutTimer system() {
+    return (future, timeout, action) -> {
+      var unused =
+          future
+              .copy()
+              .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+              .whenComplete((result, failure) -> {
+                if (!future.isDone()) {
+                  action.run();
+                }
+              });
+    };
+  }
+}
