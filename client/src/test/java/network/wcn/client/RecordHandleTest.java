@@ -214,15 +214,16 @@ class RecordHandleTest {
 
   @Test
   void wrongGuessesChangeNothingAndSoonStop() {
-    long calls = 0;
-    for (int i = 0; i < 10; i++) {
+    int guessCount = 0;
+    for (int i = 0; i < 30; i++) {
       records.set("k" + i, "b", HOUR);
       long before = client.routeCounts().coordinator();
       records.at("k" + i).updateOptimistically((old, _) -> append(old));
-      calls = client.routeCounts().coordinator() - before;
+      // An update that reads first takes two calls.
+      guessCount += client.routeCounts().coordinator() - before > 2 ? 1 : 0;
       assertEquals(Optional.of("ba"), records.getString("k" + i));
     }
-    assertEquals(2, calls);
+    assertEquals(4, guessCount);
   }
 
   @ParameterizedTest

@@ -48,6 +48,12 @@ public final class Failures {
     return OperationException.of(Kind.NO_NODE, message, attempts, failures);
   }
 
+  /** Returns whether {@code failure} is of a kind with which a quota or a full disk refuses. */
+  public static boolean mayBeLackOfSpace(Throwable failure) {
+    return failure instanceof OperationException e
+        && (e.kind() == Kind.INVALID || e.kind() == Kind.INTERNAL);
+  }
+
   public static Kind kindOf(AttemptFailure failure) {
     return switch (failure) {
       case AttemptFailure.Refused(Refusal refusal) -> kindOf(refusal);

@@ -19,6 +19,10 @@ import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.CombinedUpdate;
+import network.wcn.domain.client.update.ClientTime;
+import network.wcn.domain.client.update.CombinedSteps;
+import network.wcn.domain.client.update.KeyLoad;
+import network.wcn.domain.client.update.LoadEffect;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
@@ -50,6 +54,7 @@ public final class NamespaceOperations {
   private final Namespace namespace;
 
   private final Optional<RecordCipher> cipher;
+  private final ValueCodec codec;
   private final SharedReads sharedReads = new SharedReads(this::snapshotOf);
   private final Optional<Consumer<? super UnreadableValueException>> whenSkipped;
 
@@ -84,6 +89,7 @@ public final class NamespaceOperations {
     this.clock = clock;
     this.namespace = namespace;
     this.cipher = cipher;
+    this.codec = cipher.<ValueCodec>map(Sealing::new).orElse(ValueCodec.PLAIN);
     this.whenSkipped = whenSkipped;
   }
 
@@ -195,18 +201,26 @@ public final class NamespaceOperations {
   /** Runs {@code function} on a draft of a key, and stores its changes atomically. */
   public CompletableFuture<DraftRun.Outcome> updateKey(
       Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
-    KeyRounds.Step step = new KeyRounds.Step(withMajorityReads(), wanted, function);
+    KeyRounds.Queued update =
+        new KeyRounds.Queued(withMajorityReads(), new CombinedSteps.Step(wanted, codec, function));
     return runner
         .updates()
-        .map(queues -> queues.submit(new MapKey(namespace, key), step))
+        .map(queues -> queues.submit(new MapKey(namespace, key), update))
         .orElseGet(() -> CompletableFuture.failedFuture(OperationSender.notVerifiable()));
   }
 
   /** Runs {@code function} on a snapshot of a key; blocks. */
   public DraftRun readKey(Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
-    return new KeyLoader(this, new MapKey(namespace, key), updates().recentKeys())
-        .load(sharedReads, wanted, List.of(function))
-        .run();
+    MapKey mapKey = new MapKey(namespace, key);
+    CombinedSteps.Step step = new CombinedSteps.Step(wanted, codec, function);
+    CombinedSteps steps = CombinedSteps.prefixOf(List.of(step), clock.maxTtl());
+    KeyLoad load = new KeyLoad(mapKey, steps, wanted, updates().keyGuesses());
+    LoadEffect first = SharedReads.canShare(wanted) ? load.startShared() : load.start();
+    return new KeyLoader(this, mapKey, load).runFrom(first).run();
+  }
+
+  SharedReads sharedReads() {
+    return sharedReads;
   }
 
   CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {
@@ -229,12 +243,8 @@ public final class NamespaceOperations {
     return runner.updates().orElseThrow(OperationSender::notVerifiable);
   }
 
-  boolean encryptsLike(NamespaceOperations other) {
-    return cipher.equals(other.cipher);
-  }
-
-  ValueCodec codec() {
-    return cipher.<ValueCodec>map(Sealing::new).orElse(ValueCodec.PLAIN);
+  ClientTime now() {
+    return new ClientTime(clock.unixMillis(), updates().ticker().nanos());
   }
 
   private record Sealing(RecordCipher cipher) implements ValueCodec {

@@ -250,8 +250,8 @@ public final class OperationSender {
     runner
         .updates()
         .ifPresent(queues -> {
-          queues.recent().onPlainWrite(write);
-          queues.recentKeys().onPlainWrite(write);
+          queues.recordGuesses().onPlainWrite(write);
+          queues.keyGuesses().onPlainWrite(write);
         });
   }
 }

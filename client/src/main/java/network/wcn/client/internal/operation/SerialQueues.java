@@ -33,11 +33,8 @@ final class SerialQueues<K, S, R> {
   /** The attempts for one key, which are made one at a time. */
   @FunctionalInterface
   interface Rounds<S, R> {
-    /**
-     * Makes one attempt. Returns the completed results of a prefix of {@code steps}, or an empty
-     * list after a conflict.
-     */
-    List<CompletableFuture<R>> run(List<S> steps);
+    /** Makes one attempt; blocks. */
+    RoundResult<R> run(List<S> steps);
 
     /**
      * Makes an attempt that needs no thread to wait for it. An empty result leaves the step to
@@ -46,6 +43,9 @@ final class SerialQueues<K, S, R> {
     default CompletableFuture<Optional<R>> tryAtOnce(S step) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
+
+    /** Reports that an attempt has ended with an exception, before the next one begins. */
+    default void onFailure() {}
   }
 
   private record Waiting<S, R>(S step, Deadline deadline, CompletableFuture<R> outcome) {}
@@ -127,7 +127,9 @@ final class SerialQueues<K, S, R> {
           CompletableFuture.completedFuture(first.step)
               .thenCompose(rounds::tryAtOnce)
               .whenComplete((result, failure) -> {
-                if (failure == null && result.isEmpty()) {
+                if (failure != null) {
+                  rounds.onFailure();
+                } else if (result.isEmpty()) {
                   waiting.add(first);
                 }
                 // Free the key first, so that the caller's next update finds it idle.
@@ -146,12 +148,12 @@ final class SerialQueues<K, S, R> {
     public void run() {
       while (takeArrived()) {
         try {
-          List<CompletableFuture<R>> results =
-              rounds.run(waiting.stream().map(Waiting::step).toList());
-          for (int i = 0; i < results.size(); i++) {
-            var unused = waiting.get(i).outcome.completeAsync(results.get(i)::join, Runnable::run);
+          RoundResult<R> round = rounds.run(waiting.stream().map(Waiting::step).toList());
+          if (round instanceof RoundResult.Finished<R> finished) {
+            complete(finished.results());
           }
         } catch (RuntimeException failure) {
+          rounds.onFailure();
           waiting.forEach(update -> update.outcome.completeExceptionally(failure));
         }
         waiting.stream()
@@ -162,6 +164,12 @@ final class SerialQueues<K, S, R> {
                         Kind.TIMEOUT,
                         "concurrent writers kept changing the record; this update was not applied")));
         waiting.removeIf(update -> update.outcome.isDone());
+      }
+    }
+
+    private void complete(List<CompletableFuture<R>> results) {
+      for (int i = 0; i < results.size(); i++) {
+        var unused = waiting.get(i).outcome.completeAsync(results.get(i)::join, Runnable::run);
       }
     }
 

@@ -9,6 +9,8 @@ import java.util.random.RandomGenerator;
 import network.wcn.domain.client.CombinedUpdate.Applied;
 import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.client.UnknownOutcomes;
+import network.wcn.domain.client.update.KeyGuesses;
+import network.wcn.domain.client.update.RecordGuesses;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
@@ -25,9 +27,9 @@ public final class UpdateQueues {
   public static final int DEFAULT_CACHE_SLOTS = 4_096;
 
   private final SerialQueues<RecordKey, Step, Applied> records;
-  private final SerialQueues<MapKey, KeyRounds.Step, DraftRun.Outcome> keys;
-  private final RecentUpdates recent;
-  private final RecentKeys recentKeys;
+  private final SerialQueues<MapKey, KeyRounds.Queued, DraftRun.Outcome> keys;
+  private final RecordGuesses recordGuesses;
+  private final KeyGuesses keyGuesses;
   private final UnknownOutcomes unknown = new UnknownOutcomes();
   private final long clientId;
   private final AtomicLong sequence = new AtomicLong();
@@ -60,30 +62,35 @@ public final class UpdateQueues {
     Semaphore freeSlots = new Semaphore(maxWaiting);
     this.records = new SerialQueues<>(freeSlots, timeout, ticker, timer);
     this.keys = new SerialQueues<>(freeSlots, timeout, ticker, timer);
-    this.recent = new RecentUpdates(cacheSlots);
-    this.recentKeys = new RecentKeys(cacheSlots, ticker);
+    this.recordGuesses = new RecordGuesses(cacheSlots);
+    this.keyGuesses = new KeyGuesses(cacheSlots);
     this.clientId = random.nextLong();
     this.ticker = ticker;
   }
 
-  RecentUpdates recent() {
-    return recent;
+  RecordGuesses recordGuesses() {
+    return recordGuesses;
+  }
+
+  Ticker ticker() {
+    return ticker;
   }
 
   UnknownOutcomes unknown() {
     return unknown;
   }
 
-  RecentKeys recentKeys() {
-    return recentKeys;
+  KeyGuesses keyGuesses() {
+    return keyGuesses;
   }
 
   CompletableFuture<Applied> submit(NamespaceOperations operations, RecordKey key, Step step) {
-    return records.submit(key, step, () -> new UpdateRounds(operations, key, recent, ticker)::run);
+    return records.submit(
+        key, step, () -> new UpdateRounds(operations, key, recordGuesses, ticker)::run);
   }
 
-  CompletableFuture<DraftRun.Outcome> submit(MapKey key, KeyRounds.Step step) {
-    return keys.submit(key, step, () -> new KeyRounds(key, this, ticker));
+  CompletableFuture<DraftRun.Outcome> submit(MapKey key, KeyRounds.Queued update) {
+    return keys.submit(key, update, () -> new KeyRounds(key, this));
   }
 
   /** Returns the ID for the next attempt to update a key. */

@@ -5,15 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
+import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.client.CombinedUpdate.Applied;
 import network.wcn.domain.client.CombinedUpdate.Step;
+import network.wcn.domain.client.update.RecordGuesses;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
@@ -32,7 +33,7 @@ import network.wcn.port.time.Ticker;
 public final class UpdateRounds {
   private final NamespaceOperations operations;
   private final RecordKey key;
-  private final RecentUpdates recent;
+  private final RecordGuesses guesses;
   private final Ticker ticker;
 
   /** Present after a conflict. */
@@ -40,18 +41,16 @@ public final class UpdateRounds {
 
   private long startNanos;
 
-  UpdateRounds(NamespaceOperations operations, RecordKey key, RecentUpdates recent, Ticker ticker) {
+  UpdateRounds(
+      NamespaceOperations operations, RecordKey key, RecordGuesses guesses, Ticker ticker) {
     this.operations = operations;
     this.key = key;
-    this.recent = recent;
+    this.guesses = guesses;
     this.ticker = ticker;
   }
 
-  /**
-   * Makes one attempt. Returns the completed results of a prefix of {@code steps}, or an empty list
-   * after a conflict.
-   */
-  List<CompletableFuture<Applied>> run(List<Step> steps) {
+  /** Makes one attempt. */
+  RoundResult<Applied> run(List<Step> steps) {
     startNanos = ticker.nanos();
     Optional<RecordVersion> expected = steps.getFirst().expected();
     if (turn.isEmpty() && steps.size() == 1 && expected.isPresent()) {
@@ -63,44 +62,46 @@ public final class UpdateRounds {
           this::nextId);
     }
     return turn.isEmpty() && steps.stream().allMatch(Step::isOptimistic)
-        ? runOnGuess(steps)
-        : runOnRead(steps, unused -> {});
+        ? runOptimistically(steps)
+        : runOnRead(steps);
   }
 
-  private List<CompletableFuture<Applied>> runOnGuess(List<Step> steps) {
-    Optional<LiveRecord> guess = recent.guess(key, operations.clock().unixMillis());
-    if (!recent.trusts(key, guess)) {
-      return runOnRead(steps, read -> recent.recordOutcome(guess, guess.equals(read)));
-    }
+  private RoundResult<Applied> runOptimistically(List<Step> steps) {
+    Optional<RecordGuesses.Guess> guess = guesses.guess(key, operations.clock().unixMillis());
+    return guess.isPresent() ? runOnGuess(steps, guess.get()) : runOnRead(steps);
+  }
+
+  private RoundResult<Applied> runOnGuess(List<Step> steps, RecordGuesses.Guess guess) {
     // Create the ID before the steps read the clock. A record that expires after the ID's time
     // fails Condition.UNUSED, so a step cannot miss a record that was live when it ran.
     RequestId id = nextId();
-    CombinedUpdate update = CombinedUpdate.of(steps, guess, /* isMap= */ false);
+    CombinedUpdate update = CombinedUpdate.of(steps, guess.record(), /* isMap= */ false);
     if (!update.needsWrite()) {
-      return runOnRead(steps, unused -> {}); // Only a write would verify the guess.
+      return runOnRead(steps); // Only a write would verify the guess.
     }
     try {
-      List<CompletableFuture<Applied>> results =
-          store(
-              update,
-              guess.isEmpty() ? Condition.UNUSED : CombinedUpdate.unchangedSince(guess),
-              () -> id);
-      recent.recordOutcome(guess, !results.isEmpty());
-      return results;
+      Condition condition =
+          guess.record().isEmpty()
+              ? Condition.UNUSED
+              : CombinedUpdate.unchangedSince(guess.record());
+      RoundResult<Applied> result = store(update, condition, () -> id);
+      switch (result) {
+        case RoundResult.Finished<Applied> unused -> guesses.onRightGuess(guess);
+        case RoundResult.Conflict<Applied> unused -> guesses.onWrongGuess(guess);
+      }
+      return result;
     } catch (OperationException e) {
-      if (e.kind() != OperationException.Kind.INVALID
-          && e.kind() != OperationException.Kind.INTERNAL) {
+      if (!Failures.mayBeLackOfSpace(e)) {
         throw e;
       }
       // If a quota or a full disk has refused the write, continue with a read. The guess may be
       // wrong, and on the real state the steps may need no write.
-      recent.recordOutcome(guess, /* wasRight= */ false);
-      return runOnRead(steps, unused -> {});
+      guesses.onWrongGuess(guess);
+      return runOnRead(steps);
     }
   }
 
-  private List<CompletableFuture<Applied>> runOnRead(
-      List<Step> steps, Consumer<Optional<LiveRecord>> whenRead) {
+  private RoundResult<Applied> runOnRead(List<Step> steps) {
     List<Operation> reads = new ArrayList<>(List.of(new Operation.Get(key)));
     if (key instanceof RecordKey.Single && steps.stream().anyMatch(Step::isOptimistic)) {
       reads.add(new Operation.HScan(key.namespace(), key.key(), 1, Optional.empty()));
@@ -114,8 +115,7 @@ public final class UpdateRounds {
                     (unused, answer) -> CompletableFuture.completedFuture(answer)));
     Optional<LiveRecord> read = ((Answer.Found) answers.getFirst()).record();
     Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
-    whenRead.accept(read);
-    recent.put(key, exact, recent.acknowledgedId(key));
+    guesses.remember(key, exact);
     return store(
         CombinedUpdate.of(steps, exact, ListedKey.lives(answers.getLast())),
         CombinedUpdate.unchangedSince(read),
@@ -126,7 +126,7 @@ public final class UpdateRounds {
     return operations.clock().nextRequestId(key);
   }
 
-  private List<CompletableFuture<Applied>> store(
+  private RoundResult<Applied> store(
       CombinedUpdate update, Condition condition, Supplier<RequestId> requestId) {
     Optional<Turn> claimed = turn;
     turn = Optional.empty();
@@ -144,7 +144,7 @@ public final class UpdateRounds {
                     condition,
                     id.random(),
                     ownTurn,
-                    recent.acknowledgedId(key)));
+                    guesses.acknowledgedId(key)));
     if (written.isEmpty()) {
       // Finding that the key is in use is a wrong guess, not a lost race.
       turn =
@@ -152,15 +152,16 @@ public final class UpdateRounds {
               condition.equals(Condition.UNUSED)
                   ? ownTurn
                   : ownTurn.afterLoss(ticker.nanos() - startNanos));
-      return List.of();
+      return new RoundResult.Conflict<>();
     }
     CombinedUpdate stored = update.writtenAs(written.get());
-    recent.put(key, stored.finalRecord(), condition.holdsOnlyOnce() ? id.random() : 0);
+    guesses.remember(key, stored.finalRecord(), condition.holdsOnlyOnce() ? id.random() : 0);
     return resultsOf(stored);
   }
 
-  private static List<CompletableFuture<Applied>> resultsOf(CombinedUpdate update) {
-    return update.outcomes().stream().map(UpdateRounds::toFuture).toList();
+  private static RoundResult<Applied> resultsOf(CombinedUpdate update) {
+    return new RoundResult.Finished<>(
+        update.outcomes().stream().map(UpdateRounds::toFuture).toList());
   }
 
   private static CompletableFuture<Applied> toFuture(CombinedUpdate.Outcome outcome) {

@@ -1,0 +1,27 @@
+package network.wcn.domain.client.update;
+
+import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.Wanted;
+
+/** What a {@link KeyLoad} wants its driver to do next. */
+public sealed interface LoadEffect {
+  /** Send {@link LegacyTtl#readOf}, and call {@link KeyLoad#onLegacyTtl}. */
+  record ReadLegacyTtl() implements LoadEffect {}
+
+  /** Read these parts of the key, and call {@link KeyLoad#onRead} or {@link KeyLoad#onTooLarge}. */
+  record Read(Wanted wanted) implements LoadEffect {}
+
+  /** Like {@link Read}, but the read may be combined with those of other callers. */
+  record ReadShared(Wanted wanted) implements LoadEffect {}
+
+  /** The steps have run on the key, and needed no more than {@code needed}. No effect follows. */
+  record Loaded(DraftRun run, Wanted needed) implements LoadEffect {}
+
+  /** What the steps need cannot be read at once. No effect follows. */
+  record TooLarge(KeyTooLargeException cause) implements LoadEffect {}
+
+  /** Fields expired during every read, so that none returned enough of them. No effect follows. */
+  record FieldsKeepExpiring() implements LoadEffect {}
+}

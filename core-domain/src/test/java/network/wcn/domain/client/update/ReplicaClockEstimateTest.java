@@ -1,0 +1,38 @@
+package network.wcn.domain.client.update;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.OptionalLong;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ReplicaClockEstimateTest {
+  private static final ClientTime RECEIVED = new ClientTime(1_000, 0);
+
+  private final ReplicaClockEstimate estimate = new ReplicaClockEstimate();
+
+  @ParameterizedTest
+  @CsvSource({"950, 1000", "1300, 1300", "600, 700"})
+  void theRoundTripIsNotMistakenForAnOffset(long replicaMillis, long expectedMillis) {
+    estimate.onSnapshot(replicaMillis, /* sentUnixMillis= */ 900, RECEIVED);
+
+    assertEquals(OptionalLong.of(expectedMillis), estimate.unixMillisAt(RECEIVED));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "9999, 9999, true",
+    "10000, 10000, false",
+    "49, 0, true",
+    "50, 0, false",
+    "-1, 0, false"
+  })
+  void aSampleLastsTenSecondsUnlessTheWallClockJumps(
+      long wallMillis, long monotonicMillis, boolean isValid) {
+    estimate.onSnapshot(1_000, /* sentUnixMillis= */ 900, RECEIVED);
+
+    ClientTime later = new ClientTime(1_000 + wallMillis, monotonicMillis * 1_000_000);
+
+    assertEquals(isValid, estimate.unixMillisAt(later).isPresent());
+  }
+}
