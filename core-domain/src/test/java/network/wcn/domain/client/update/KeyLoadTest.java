@@ -29,10 +29,11 @@ import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
 
 class KeyLoadTest {
-  private static final Consumer<KeyDraft> USE_FIVE_FIELDS =
-      draft -> IntStream.range(0, 5).forEach(i -> draft.map().load(List.of(name(i))));
-
   private final KeyGuesses guesses = new KeyGuesses(16);
+
+  private static void useFiveFields(KeyDraft draft) {
+    IntStream.range(0, 5).forEach(i -> draft.map().load(List.of(name(i))));
+  }
 
   private KeyLoad loadOf(Wanted first, Consumer<KeyDraft> function) {
     return new KeyLoad(KEY, steps(function), first, guesses);
@@ -47,7 +48,7 @@ class KeyLoadTest {
 
   @Test
   void oneReadIsEnoughIfItCoversWhatTheStepsUse() {
-    KeyLoad load = loadOf(names(0, 5), USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(names(0, 5), KeyLoadTest::useFiveFields);
 
     LoadEffect last = answer(load, load.start());
 
@@ -68,7 +69,7 @@ class KeyLoadTest {
 
   @Test
   void theSecondAndThirdMissOfAFieldPrefetchTheMap() {
-    KeyLoad load = loadOf(Wanted.NOTHING, USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(Wanted.NOTHING, KeyLoadTest::useFiveFields);
 
     LoadEffect first = answer(load, load.start());
     LoadEffect second = answer(load, first);
@@ -83,7 +84,7 @@ class KeyLoadTest {
 
   @Test
   void aPrefetchThatIsTooLargeIsRepeatedWithOnlyWhatIsNeeded() {
-    KeyLoad load = loadOf(Wanted.NOTHING, USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(Wanted.NOTHING, KeyLoadTest::useFiveFields);
     answer(load, answer(load, load.start()));
 
     assertEquals(new LoadEffect.Read(names(0, 2)), load.onTooLarge());
@@ -92,7 +93,7 @@ class KeyLoadTest {
 
   @Test
   void aSharedReadThatIsTooLargeIsRepeatedAlone() {
-    KeyLoad load = loadOf(names(0, 5), USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(names(0, 5), KeyLoadTest::useFiveFields);
 
     assertEquals(new LoadEffect.ReadShared(names(0, 5)), load.startShared());
     assertEquals(new LoadEffect.Read(names(0, 5)), load.onTooLarge());
@@ -100,7 +101,7 @@ class KeyLoadTest {
 
   @Test
   void tooManyFieldsEndTheLoadWithoutARead() {
-    KeyLoad load = loadOf(names(0, KeySelection.MAX_NAMED_FIELDS + 1), USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(names(0, KeySelection.MAX_NAMED_FIELDS + 1), KeyLoadTest::useFiveFields);
 
     assertInstanceOf(LoadEffect.TooLarge.class, load.start());
   }
@@ -108,7 +109,7 @@ class KeyLoadTest {
   @Test
   void namesThatAreTooLongTogetherEndTheLoadWithoutARead() {
     Bytes longName = Bytes.wrap(new byte[RequestLimits.MAX_RECORD_BYTES]);
-    KeyLoad load = loadOf(Wanted.fields(List.of(longName, ONE)), USE_FIVE_FIELDS);
+    KeyLoad load = loadOf(Wanted.fields(List.of(longName, ONE)), KeyLoadTest::useFiveFields);
 
     assertInstanceOf(LoadEffect.TooLarge.class, load.start());
   }

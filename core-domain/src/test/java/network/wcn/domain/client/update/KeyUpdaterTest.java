@@ -149,7 +149,8 @@ class KeyUpdaterTest {
 
   @Test
   void stepsThatAreTooLargeTogetherAreHalvedUntilOneFailsAlone() {
-    CombinedSteps two = combined(step(names(0, 1), SET_IF_ABSENT), step(names(1, 2), SET_IF_ABSENT));
+    CombinedSteps two =
+        combined(step(names(0, 1), SET_IF_ABSENT), step(names(1, 2), SET_IF_ABSENT));
     KeyTooLargeException cause = KeyTooLargeException.ofBytes();
     updater.begin(two, NOW);
 
