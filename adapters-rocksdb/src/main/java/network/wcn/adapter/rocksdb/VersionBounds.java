@@ -35,14 +35,8 @@ final class VersionBounds {
    * @return the indexes of the merges that supersede whatever was stored before the batch
    */
   synchronized BitSet beginBatch(List<Merge> merges, List<RowKey> keys) {
-    BitSet newest = new BitSet(merges.size());
-    for (int i = 0; i < merges.size(); i++) {
-      newest.set(i, versions.supersedesAll(keys.get(i).shard(), merges.get(i).incoming().header()));
-    }
-    for (int i = 0; i < merges.size(); i++) {
-      versions.onRecord(keys.get(i).shard(), merges.get(i).incoming().header().version());
-    }
-    return newest;
+    return versions.beginBatch(
+        merges.size(), i -> keys.get(i).shard(), i -> merges.get(i).incoming().header());
   }
 
   /**

@@ -2,8 +2,10 @@ package network.wcn.domain.replication.handler;
 
 import java.util.BitSet;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 
@@ -28,6 +30,24 @@ public final class HighestVersions {
     if (Long.compareUnsigned(version.micros(), microsByShard[shard.index()]) > 0) {
       microsByShard[shard.index()] = version.micros();
     }
+  }
+
+  /**
+   * Raises the bounds for a batch of {@code count} writes that is about to be stored.
+   *
+   * @return the indexes of the writes that supersede whatever was stored before the batch, and so
+   *     may use {@link MergeBatch#mergeNewest}
+   */
+  public BitSet beginBatch(
+      int count, IntFunction<ShardId> shardAt, IntFunction<RecordHeader> headerAt) {
+    BitSet newest = new BitSet(count);
+    for (int i = 0; i < count; i++) {
+      newest.set(i, supersedesAll(shardAt.apply(i), headerAt.apply(i)));
+    }
+    for (int i = 0; i < count; i++) {
+      onRecord(shardAt.apply(i), headerAt.apply(i).version());
+    }
+    return newest;
   }
 
   /** Reports that a scan has passed all records of {@code shards} to {@link #onRecord}. */

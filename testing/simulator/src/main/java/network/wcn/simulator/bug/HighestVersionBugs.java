@@ -8,7 +8,7 @@ import network.wcn.simulator.world.World;
 final class HighestVersionBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("aRestartedDatabaseTrustsUnscannedShards", 19, "scanned.get(shard.index())", "true"),
+          bug("aRestartedDatabaseTrustsUnscannedShards", 24, "scanned.get(shard.index())", "true"),
           bug(
               "aLateWriteLowersTheHighestVersion",
               0,

@@ -292,8 +292,8 @@ public final class SeededBugs {
                   "aDeleteLeavesNoTombstone",
                   0,
                   "SimulatedStore",
-                  "merge.apply(stored, incoming)).orElse(incoming))",
-                  "merge.apply(stored, incoming)).orElse(incoming)).filter(r -> r.header().kind().code() != 2)")
+                  "put(key, Optional.of(record))",
+                  "put(key, Optional.of(record).filter(r -> r.header().kind().code() != 2))")
               .in(FEW_RECORDS),
           bug(
                   "aDatabaseAnswersBeforeItSyncs",

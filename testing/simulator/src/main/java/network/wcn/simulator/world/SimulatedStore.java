@@ -1,6 +1,7 @@
 package network.wcn.simulator.world;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -12,9 +13,11 @@ import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MergeBatch;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
@@ -24,16 +27,26 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.MapSweep;
 
-/** The records of a simulated database: only synced ones survive a crash. */
-public final class SimulatedStore implements RecordReader {
+/**
+ * The records of a simulated database: only synced ones survive a crash. Each sync is one batch,
+ * which is merged by the engines' {@link MergeBatch} unless the database runs the reference.
+ */
+public final class SimulatedStore implements RecordReader, MergeBatch.Stored<RecordKey> {
   /** About the size of a stored header. */
   private static final int HEADER_BYTES = 32;
 
   /** The number of writes between a start and the usage scan, which finds the highest versions. */
   private static final int WRITES_BEFORE_SCAN = 4;
 
+  private static final StoredRecord A_VALUE =
+      StoredRecord.value(Bytes.empty(), Expiration.NEVER, new RecordVersion(1));
+  private static final StoredRecord A_TTL_CHANGE =
+      StoredRecord.bareExpiration(Expiration.NEVER, new RecordVersion(2));
+
+  private record Write(RecordKey key, StoredRecord incoming) {}
+
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
-  private final List<Runnable> unsynced = new ArrayList<>();
+  private final List<Write> unsynced = new ArrayList<>();
   private final BinaryOperator<StoredRecord> merge;
   private final Runnable whenSweepIsListed;
   private long sizeBytes;
@@ -48,24 +61,62 @@ public final class SimulatedStore implements RecordReader {
 
   /** Queues a merge for the next sync. */
   void write(RecordKey key, StoredRecord incoming) {
-    unsynced.add(() -> writeAndSync(key, incoming));
+    unsynced.add(new Write(key, incoming));
   }
 
   /** Merges a record at once, ahead of those that wait for the next sync. */
   void writeAndSync(RecordKey key, StoredRecord incoming) {
-    if (writesSinceStart++ == WRITES_BEFORE_SCAN) {
-      scanVersions();
+    commit(List.of(new Write(key, incoming)));
+  }
+
+  /** Stores one batch, together with the entries of the sweeps that it makes necessary. */
+  private void commit(List<Write> writes) {
+    List<MapSweep> sweeps =
+        writes.stream()
+            .flatMap(write -> MapSweep.neededFor(write.key, write.incoming).stream())
+            .toList();
+    List<Write> batch = new ArrayList<>(writes);
+    sweeps.forEach(sweep -> batch.add(new Write(sweep.entryKey(), sweep.entry())));
+    for (int i = 0; i < batch.size(); i++) {
+      if (writesSinceStart++ == WRITES_BEFORE_SCAN) {
+        scanVersions();
+      }
     }
-    ShardId shard = ShardId.of(key.key());
-    Optional<StoredRecord> existing =
-        highestVersions.supersedesAll(shard, incoming.header()) ? Optional.empty() : read(key);
-    highestVersions.onRecord(shard, incoming.header().version());
-    put(key, Optional.of(existing.map(stored -> merge.apply(stored, incoming)).orElse(incoming)));
-    MapSweep.neededFor(key, incoming)
-        .ifPresent(sweep -> {
-          writeAndSync(sweep.entryKey(), sweep.entry());
-          whenSweepIsListed.run();
-        });
+    BitSet newest =
+        highestVersions.beginBatch(
+            batch.size(),
+            i -> ShardId.of(batch.get(i).key.key()),
+            i -> batch.get(i).incoming.header());
+    if (hasEnginesMergeRule()) {
+      mergeAsEngine(batch, newest);
+    } else {
+      batch.forEach(this::mergeAsReference);
+    }
+    sweeps.forEach(_ -> whenSweepIsListed.run());
+  }
+
+  /** Tells the two rules apart: only the reference lets a TTL change raise the value's version. */
+  private boolean hasEnginesMergeRule() {
+    return merge.apply(A_VALUE, A_TTL_CHANGE).equals(A_VALUE.merge(A_TTL_CHANGE));
+  }
+
+  private void mergeAsEngine(List<Write> batch, BitSet newest) {
+    MergeBatch<RecordKey> merged = new MergeBatch<>(this);
+    for (int i = 0; i < batch.size(); i++) {
+      Write write = batch.get(i);
+      if (newest.get(i)) {
+        merged.mergeNewest(write.key, write.incoming);
+      } else {
+        merged.merge(write.key, write.incoming);
+      }
+    }
+    merged.forEachChange((key, record) -> put(key, Optional.of(record)));
+  }
+
+  private void mergeAsReference(Write write) {
+    Optional<StoredRecord> merged =
+        read(write.key).map(stored -> merge.apply(stored, write.incoming));
+    put(write.key, Optional.of(merged.orElse(write.incoming)));
   }
 
   private void scanVersions() {
@@ -93,8 +144,10 @@ public final class SimulatedStore implements RecordReader {
   }
 
   void sync() {
-    unsynced.forEach(Runnable::run);
-    unsynced.clear();
+    if (!unsynced.isEmpty()) {
+      commit(unsynced);
+      unsynced.clear();
+    }
   }
 
   void crash() {
