@@ -30,6 +30,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
 public final class KeyDraft {
   final ReadSet reads;
   final ValueCodec codec;
+  final DraftLimits limits;
 
   private final Duration maxTtl;
   private final MapDraft map;
@@ -51,6 +52,11 @@ public final class KeyDraft {
 
   /** Creates a draft without changes. {@code maxTtl} is the network's maximum TTL. */
   public KeyDraft(LoadedKey loaded, ValueCodec codec, Duration maxTtl) {
+    this(loaded, codec, maxTtl, DraftLimits.DEFAULT);
+  }
+
+  KeyDraft(LoadedKey loaded, ValueCodec codec, Duration maxTtl, DraftLimits limits) {
+    this.limits = limits;
     this.reads = new ReadSet(loaded);
     this.codec = codec;
     this.maxTtl = maxTtl;

@@ -27,9 +27,6 @@ import network.wcn.domain.record.RecordVersion;
  * <em>range write</em> in the {@link MapHeader} applies to all fields.
  */
 public final class MapDraft {
-  /** The size of the largest map whose fields are edited one by one. */
-  static final int MAX_REWRITTEN_FIELDS = 128;
-
   /**
    * The state of the map's header in this draft.
    *
@@ -155,8 +152,8 @@ public final class MapDraft {
    * @throws KeyTooLargeException if there are more than {@link KeySelection#MAX_MAP_FIELDS}
    */
   public List<Bytes> names() {
-    List<Bytes> names = firstNames(KeySelection.MAX_MAP_FIELDS + 1);
-    if (names.size() > KeySelection.MAX_MAP_FIELDS) {
+    List<Bytes> names = firstNames(draft.limits.stepFields() + 1);
+    if (names.size() > draft.limits.stepFields()) {
       throw KeyTooLargeException.ofFields();
     }
     return names;
@@ -167,8 +164,8 @@ public final class MapDraft {
     NavigableSet<Bytes> names = new TreeSet<>(FieldOrder.INSTANCE);
     if (!isCleared()) {
       int needed = count + countEditedStoredFields();
-      names.addAll(reads.leading(Math.min(needed, KeySelection.MAX_MAP_FIELDS + 1)));
-      if (needed > names.size() && names.size() > KeySelection.MAX_MAP_FIELDS) {
+      names.addAll(reads.leading(Math.min(needed, draft.limits.stepFields() + 1)));
+      if (needed > names.size() && names.size() > draft.limits.stepFields()) {
         throw KeyTooLargeException.ofFields();
       }
     }
@@ -342,7 +339,7 @@ public final class MapDraft {
     beforeChange();
     HeaderState old = headerState();
     boolean usesRange =
-        !old.isCleared && (hasRangeTtl() || reads.peekHasMoreThan(MAX_REWRITTEN_FIELDS));
+        !old.isCleared && (hasRangeTtl() || reads.peekHasMoreThan(draft.limits.rewrittenFields()));
     keepLegacyFieldTtls();
     List<Bytes> names =
         usesRange || old.isCleared ? List.copyOf(draft.fieldEdits().keySet()) : smallMapNames();
@@ -378,7 +375,7 @@ public final class MapDraft {
   }
 
   private List<Bytes> smallMapNames() {
-    Set<Bytes> names = new LinkedHashSet<>(reads.leading(MAX_REWRITTEN_FIELDS + 1));
+    Set<Bytes> names = new LinkedHashSet<>(reads.leading(draft.limits.rewrittenFields() + 1));
     names.addAll(draft.fieldEdits().keySet());
     load(names);
     return List.copyOf(names);
@@ -389,7 +386,7 @@ public final class MapDraft {
     boolean usesRange =
         !isCleared()
             && (reads.header().ttlChange().isPresent()
-                || reads.peekHasMoreThan(MAX_REWRITTEN_FIELDS));
+                || reads.peekHasMoreThan(draft.limits.rewrittenFields()));
     if (!exists()) {
       return;
     }

@@ -38,7 +38,7 @@ public record Wanted(
           /* legacyTtl= */ false);
 
   /** The names of all fields, if the map is small enough to be deleted field by field. */
-  public static final Wanted SMALL_MAP = leading(MapDraft.MAX_REWRITTEN_FIELDS + 1);
+  public static final Wanted SMALL_MAP = leading(DraftLimits.DEFAULT.rewrittenFields() + 1);
 
   /** The names of all fields. */
   public static final Wanted WHOLE_MAP = leading(KeySelection.MAX_MAP_FIELDS + 1);

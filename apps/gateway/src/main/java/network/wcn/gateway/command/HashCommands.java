@@ -1,6 +1,7 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class HashCommands {
   }
 
   static Reply hdel(Store store, Arguments arguments) {
-    return Reply.of(store.hash(arguments.key()).deleteAll(Set.copyOf(arguments.from(2))));
+    return Reply.of(store.hash(arguments.key()).deleteAll(new LinkedHashSet<>(arguments.from(2))));
   }
 
   static Reply hgetall(Store store, HashContent hash) {

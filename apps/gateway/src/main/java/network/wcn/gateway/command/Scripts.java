@@ -27,20 +27,29 @@ public final class Scripts {
     public static final Options DEFAULT =
         new Options(
             /* isEnabled= */ true, Duration.ofSeconds(2), MemoryBudget.ofProcess().scriptBytes());
+
+    long cacheBytes() {
+      return memoryBytes / 4;
+    }
   }
 
   public Scripts(Options options, int userCount, Metrics metrics) {
-    long cacheBytes = options.memoryBytes / 4;
-    this.isEnabled = options.isEnabled;
-    this.scheduler =
+    this(
+        options.isEnabled,
         new ScriptScheduler(
             Ticker.system(),
             () -> ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime(),
             options.timeout,
-            options.memoryBytes - cacheBytes,
+            options.memoryBytes - options.cacheBytes(),
             Runtime.getRuntime().availableProcessors(),
-            metrics);
-    this.cacheBytesPerUser = cacheBytes / userCount;
+            metrics),
+        options.cacheBytes() / userCount);
+  }
+
+  public Scripts(boolean isEnabled, ScriptScheduler scheduler, long cacheBytesPerUser) {
+    this.isEnabled = isEnabled;
+    this.scheduler = scheduler;
+    this.cacheBytesPerUser = cacheBytesPerUser;
   }
 
   boolean isEnabled() {

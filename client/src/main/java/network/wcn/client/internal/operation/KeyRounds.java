@@ -40,7 +40,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   @Override
   public CompletableFuture<Optional<DraftRun.Outcome>> tryAtOnce(Queued first) {
     NamespaceOperations operations = first.operations;
-    CombinedSteps steps = CombinedSteps.prefixOf(List.of(first.step), operations.clock().maxTtl());
+    CombinedSteps steps = operations.combine(List.of(first.step));
     if (!(updater.begin(steps, operations.now()) instanceof UpdateEffect.WriteGuess write)) {
       return CompletableFuture.completedFuture(Optional.empty());
     }
@@ -54,9 +54,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   @Override
   public RoundResult<DraftRun.Outcome> run(List<Queued> queued) {
     NamespaceOperations operations = queued.getFirst().operations;
-    CombinedSteps steps =
-        CombinedSteps.prefixOf(
-            queued.stream().map(Queued::step).toList(), operations.clock().maxTtl());
+    CombinedSteps steps = operations.combine(queued.stream().map(Queued::step).toList());
     UpdateEffect next = updater.begin(steps, operations.now());
     while (true) {
       switch (next) {

@@ -213,7 +213,7 @@ public final class NamespaceOperations {
   public DraftRun readKey(Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
     MapKey mapKey = new MapKey(namespace, key);
     CombinedSteps.Step step = new CombinedSteps.Step(wanted, codec, function);
-    CombinedSteps steps = CombinedSteps.prefixOf(List.of(step), clock.maxTtl());
+    CombinedSteps steps = combine(List.of(step));
     KeyLoad load = new KeyLoad(mapKey, steps, wanted, updates().keyGuesses());
     LoadEffect first = SharedReads.canShare(wanted) ? load.startShared() : load.start();
     return new KeyLoader(this, mapKey, load).runFrom(first).run();
@@ -221,6 +221,11 @@ public final class NamespaceOperations {
 
   SharedReads sharedReads() {
     return sharedReads;
+  }
+
+  /** Combines as many of the first steps as can share an update. */
+  CombinedSteps combine(List<CombinedSteps.Step> steps) {
+    return CombinedSteps.prefixOf(steps, clock.maxTtl(), updates().limits());
   }
 
   CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {

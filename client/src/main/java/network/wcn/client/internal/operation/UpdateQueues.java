@@ -11,6 +11,7 @@ import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.client.UnknownOutcomes;
 import network.wcn.domain.client.update.KeyGuesses;
 import network.wcn.domain.client.update.RecordGuesses;
+import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
@@ -33,6 +34,7 @@ public final class UpdateQueues {
   private final UnknownOutcomes unknown = new UnknownOutcomes();
   private final long clientId;
   private final AtomicLong sequence = new AtomicLong();
+  private final DraftLimits limits;
   private final Ticker ticker;
 
   /** Creates the queues of a real client. */
@@ -41,6 +43,7 @@ public final class UpdateQueues {
         maxWaiting,
         timeout,
         DEFAULT_CACHE_SLOTS,
+        DraftLimits.DEFAULT,
         ticker,
         TimeoutTimer.system(),
         new SecureRandom());
@@ -56,6 +59,7 @@ public final class UpdateQueues {
       int maxWaiting,
       Duration timeout,
       int cacheSlots,
+      DraftLimits limits,
       Ticker ticker,
       TimeoutTimer timer,
       RandomGenerator random) {
@@ -65,11 +69,16 @@ public final class UpdateQueues {
     this.recordGuesses = new RecordGuesses(cacheSlots);
     this.keyGuesses = new KeyGuesses(cacheSlots);
     this.clientId = random.nextLong();
+    this.limits = limits;
     this.ticker = ticker;
   }
 
   RecordGuesses recordGuesses() {
     return recordGuesses;
+  }
+
+  DraftLimits limits() {
+    return limits;
   }
 
   Ticker ticker() {

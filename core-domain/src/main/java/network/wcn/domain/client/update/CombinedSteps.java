@@ -3,12 +3,12 @@ package network.wcn.domain.client.update;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.domain.operation.KeySelection;
 
 /** Functions on one key that share a read and a write. They run in order, on the same draft. */
 public final class CombinedSteps {
@@ -28,8 +28,10 @@ public final class CombinedSteps {
 
   private final List<Step> steps;
   private final Duration maxTtl;
+  private final DraftLimits limits;
 
-  private CombinedSteps(List<Step> steps, Duration maxTtl) {
+  private CombinedSteps(List<Step> steps, Duration maxTtl, DraftLimits limits) {
+    this.limits = limits;
     this.steps = List.copyOf(steps);
     this.maxTtl = maxTtl;
   }
@@ -40,17 +42,17 @@ public final class CombinedSteps {
    *
    * @param maxTtl the network's maximum TTL
    */
-  public static CombinedSteps prefixOf(List<Step> queued, Duration maxTtl) {
+  public static CombinedSteps prefixOf(List<Step> queued, Duration maxTtl, DraftLimits limits) {
     Step first = queued.getFirst();
     int fieldCount = first.wanted.fields().size();
     for (int i = 1; i < queued.size(); i++) {
       Step next = queued.get(i);
       fieldCount += next.wanted.fields().size();
-      if (!next.codec.equals(first.codec) || fieldCount > KeySelection.MAX_MAP_FIELDS) {
-        return new CombinedSteps(queued.subList(0, i), maxTtl);
+      if (!next.codec.equals(first.codec) || fieldCount > limits.stepFields()) {
+        return new CombinedSteps(queued.subList(0, i), maxTtl, limits);
       }
     }
-    return new CombinedSteps(queued, maxTtl);
+    return new CombinedSteps(queued, maxTtl, limits);
   }
 
   int count() {
@@ -58,7 +60,7 @@ public final class CombinedSteps {
   }
 
   CombinedSteps firstHalf() {
-    return new CombinedSteps(steps.subList(0, steps.size() / 2), maxTtl);
+    return new CombinedSteps(steps.subList(0, steps.size() / 2), maxTtl, limits);
   }
 
   Wanted wanted() {
@@ -66,6 +68,6 @@ public final class CombinedSteps {
   }
 
   DraftRun runOn(LoadedKey state) {
-    return DraftRun.of(() -> new KeyDraft(state, steps.getFirst().codec, maxTtl), steps);
+    return DraftRun.of(() -> limits.newDraft(state, steps.getFirst().codec, maxTtl), steps);
   }
 }

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.ValueCodec;
@@ -49,11 +50,11 @@ final class Examples {
   }
 
   static CombinedSteps combined(CombinedSteps.Step... queued) {
-    return CombinedSteps.prefixOf(List.of(queued), TimeToLive.MAX);
+    return CombinedSteps.prefixOf(List.of(queued), TimeToLive.MAX, DraftLimits.DEFAULT);
   }
 
   static CombinedSteps steps(Consumer<KeyDraft> function) {
-    return CombinedSteps.prefixOf(List.of(step(Wanted.NOTHING, function)), TimeToLive.MAX);
+    return combined(step(Wanted.NOTHING, function));
   }
 
   /** Returns a record that lives for an hour. */
