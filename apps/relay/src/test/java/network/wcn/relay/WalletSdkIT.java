@@ -9,6 +9,7 @@ import network.wcn.anvil.NpmPackages;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs WalletConnect's JavaScript SDK against a relay. Both are in a network namespace that has
  * only loopback, because the SDK's defaults name public servers.
  */
+@IfChanged({"apps/relay/src", "core-domain/relay/src/main"})
 @Extended
 class WalletSdkIT {
   private static final List<String> ONLY_LOOPBACK =

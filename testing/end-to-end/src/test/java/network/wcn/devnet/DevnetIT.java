@@ -25,13 +25,18 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -40,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * servers running.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Extended
 class DevnetIT {
   private static final Duration TTL = Duration.ofHours(1);
@@ -136,6 +142,7 @@ class DevnetIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void acknowledgedValuesSurviveKilledDatabasesAndNodes() {
     try (WcnClient client = network.connect()) {
       Records records = client.namespace(checkedNamespace);
@@ -171,6 +178,14 @@ class DevnetIT {
   }
 
   @Test
+  @IfChanged({
+    "adapters-evm/src/main",
+    "apps/cli/src/main/java/network/wcn/cli/admin",
+    "apps/cli/src/main/java/network/wcn/cli/operator",
+    "core-domain/src/main/java/network/wcn/domain/membership",
+    "core-domain/src/main/java/network/wcn/domain/transfer",
+    "testing/end-to-end/src/test/java/network/wcn/devnet/ChainDay.java"
+  })
   void nothingThatOperatorsAndTheOwnerDoFailsAClient() {
     try (WcnClient client = network.connect();
         ClientLoad load = new ClientLoad(network.records(client))) {
@@ -180,16 +195,23 @@ class DevnetIT {
 
   @Tag("stateless-nodes")
   @Test
-  void everythingIsThereAfterARestartAndNoSecretIsLogged() throws Exception {
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void everythingIsThereAfterARestart() {
     JsonNode stopped = network.devnet("stop", "--json").json();
     assertEquals(0, stopped.get("forced").asInt(), "processes that had to be forced");
     assertEquals(List.of(), network.processes(), "processes that are left, anvil among them");
 
     network.devnet("--detach");
     try (WcnClient client = network.connect()) {
-      Records records = client.namespace(checkedNamespace);
-      assertEverythingIsThere(records, "after a restart of everything");
-      assertErrorsTellNoContent(records);
+      assertEverythingIsThere(client.namespace(checkedNamespace), "after a restart of everything");
+    }
+  }
+
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void noSecretAndNoContentIsLogged() throws Exception {
+    try (WcnClient client = network.connect()) {
+      assertErrorsTellNoContent(client.namespace(checkedNamespace));
     }
     List<String> stored = new ArrayList<>(acknowledged.keySet());
     stored.addAll(acknowledged.values());
@@ -257,6 +279,7 @@ class DevnetIT {
   }
 
   @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
   void serversAreSwitchedToTheProgramsOfTheReference(@TempDir Path programs) throws Exception {
     ReferenceStandIns.writeTo(programs);
     List<String> servers = List.of("4/node-2", "4/db");

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
@@ -30,6 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The key is read in a process that resolves no names, and has instance metadata off.
  */
+@IfChanged({
+  "adapters-evm/src/main/java/network/wcn/adapter/evm/signing",
+  "apps/cli/src/main/java/network/wcn/cli/contract",
+  "apps/cli/pom.xml"
+})
 @Extended
 class KmsAccessIT {
   private static final String PROFILES =

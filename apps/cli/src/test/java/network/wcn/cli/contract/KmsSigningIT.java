@@ -15,6 +15,7 @@ import network.wcn.adapter.evm.EvmContractDeployment;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.Main;
 import network.wcn.harness.Extended;
+import network.wcn.harness.IfChanged;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.ChildProcess;
@@ -29,6 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each command is a process with an environment of its own: its only AWS endpoint is the
  * stand-in, its credentials are given, and instance metadata is off.
  */
+@IfChanged({
+  "adapters-evm/src/main/java/network/wcn/adapter/evm/signing",
+  "apps/cli/src/main/java/network/wcn/cli/contract",
+  "apps/cli/pom.xml"
+})
 @Extended
 class KmsSigningIT {
   private static final String VARIABLE = "WCN_CLUSTER_SMART_CONTRACT_OWNER_KMS_KEY_ARN";
