@@ -64,7 +64,9 @@
     <!-- Where tests read the golden vectors; override with -Dwcn.vectors=... -->
     <wcn.vectors>${maven.multiModuleProjectDirectory}/testing/tck/vectors</wcn.vectors>
     <!-- Flags of every test JVM: what LMDB and Netty reach in the JDK, and small enough for a 2-core machine. -->
-    <wcn.test.jvm>--add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=${wcn.test.compiler} ${wcn.test.start}</wcn.test.jvm>
+    <wcn.test.jvm>${wcn.test.opens} --add-opens java.base/java.nio=ALL-UNNAMED --add-opens java.base/sun.nio.ch=ALL-UNNAMED --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=${wcn.test.compiler} ${wcn.test.start}</wcn.test.jvm>
+    <!-- What the tests of one module reach besides. -->
+    <wcn.test.opens></wcn.test.opens>
     <!-- Tests start hundreds of JVMs, and these flags make each start cheaper. -->
     <wcn.test.start>-XX:MetaspaceSize=128m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</wcn.test.start>
     <!-- Tests provoke errors, whose logs would hide real failures: they go to target/*-reports/*-output.txt. -->

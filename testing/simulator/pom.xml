@@ -16,6 +16,8 @@
   <description>The whole cluster from one seed.</description>
 
   <properties>
+    <!-- SimulatedThreads chooses the scheduler of virtual threads. -->
+    <wcn.test.opens>--add-opens java.base/java.lang=ALL-UNNAMED</wcn.test.opens>
     <!-- Runs take long. -->
     <wcn.test.compiler>4</wcn.test.compiler>
     <!-- Each seeded bug loads all classes anew, and is over before the full compiler pays. -->
@@ -25,7 +27,11 @@
   <dependencies>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-core-domain</artifactId>
+      <artifactId>wcn-core-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-gateway</artifactId>
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>

@@ -142,9 +142,21 @@ class ArchitectureTest {
   }
 
   @Test
-  void theSimulatorKnowsTheRulesOnly() {
+  void theSimulatorKnowsTheRulesAndTheClientsButNoAdapterOrServer() {
     ArchitectureRules.knowsOnly(
-            "network.wcn.simulator..", "network.wcn.simulator..", "network.wcn.domain..")
+            "network.wcn.simulator..",
+            "network.wcn.simulator..",
+            "network.wcn.domain..",
+            "network.wcn.port..",
+            "network.wcn.wire..",
+            "network.wcn.client..",
+            "network.wcn.gateway..")
+        .check(PROJECT);
+  }
+
+  @Test
+  void theSpecificationUsesNoCodeOfTheProduct() {
+    ArchitectureRules.knowsOnly("network.wcn.simulator.spec..", "network.wcn.simulator.spec..")
         .check(PROJECT);
   }
 
@@ -326,7 +338,10 @@ class ArchitectureTest {
 
   @Test
   void onlyTheClientUsesItsInternals() {
-    ArchitectureRules.isUsedOnlyBy("network.wcn.client.internal..", "network.wcn.client..")
+    ArchitectureRules.isUsedOnlyBy(
+            "network.wcn.client.internal..",
+            "network.wcn.client..",
+            "network.wcn.simulator.command..")
         .check(PROJECT);
   }
 

@@ -3,28 +3,29 @@ package network.wcn.bench;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.devnet.ProjectDirectory;
-import network.wcn.simulator.AbsenceSimulation;
-import network.wcn.simulator.ClockSimulation;
-import network.wcn.simulator.CombinedSimulation;
-import network.wcn.simulator.CompareAndSetSimulation;
-import network.wcn.simulator.KeySimulation;
-import network.wcn.simulator.MixedSimulation;
-import network.wcn.simulator.OutageSimulation;
-import network.wcn.simulator.Simulation;
-import network.wcn.simulator.VerifiedSimulation;
+import network.wcn.simulator.Plan;
+import network.wcn.simulator.Plan.Schedule;
+import network.wcn.simulator.Plan.Workload;
+import network.wcn.simulator.Shrinker;
 import network.wcn.simulator.bug.SeededBugs;
+import network.wcn.simulator.run.Conditions;
+import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
-import network.wcn.simulator.run.SimulationSettings;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
@@ -33,14 +34,15 @@ import picocli.CommandLine.Spec;
  * {@code wcn simulate}: finds bugs by simulating networks with faults. The seed determines
  * everything in a run, so each failure can be reproduced.
  *
- * <p>A failing seed prints the failure and the command that replays it. The last line is {@code N
- * seeds, N failed, ratio R : 1}, where R is virtual time divided by real time.
+ * <p>A failing seed prints the failure and the command that replays it. The first one also prints
+ * its shrunk history. The last line is {@code N seeds, N failed, ratio R : 1}, where R is virtual
+ * time divided by real time.
  */
 @Command(
     name = "simulate",
     description =
         "Runs deterministic simulations of whole networks, with message loss, crashes,"
-            + " partitions and migrations, and checks every response.",
+            + " partitions and migrations, and checks every response. For a single seed, prints each fault and command.",
     mixinStandardHelpOptions = true,
     footer = {
       "",
@@ -102,54 +104,55 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
       names = "--combined",
       description =
           "Simulate weeks of overlapping faults: absences, full and lost disks, migrations and"
-              + " clock steps. For a single seed, prints each fault and operation.")
+              + " clock steps.")
   private boolean hasCombinedFaults;
 
   @Option(
       names = "--mixed",
       description =
-          "Simulate operators that switch from the reference or replace it, with absences. For a"
-              + " single seed, prints each fault and operation.")
+          "Simulate operators that switch from the reference or replace it, with absences.")
   private boolean isMixed;
 
   @Option(
       names = "--keys",
-      description = "Simulate concurrent atomic updates, deletes and TTL changes of whole maps.")
+      description = "Run generated Redis commands and operations of the Java client.")
   private boolean hasKeys;
+
+  @Option(
+      names = "--schedule",
+      paramLabel = "NAME",
+      description =
+          "The faults: random, or the name of an option above such as outages (default: each seed"
+              + " draws them).")
+  private Optional<Schedule> schedule = Optional.empty();
+
+  @Option(
+      names = "--workload",
+      paramLabel = "NAME",
+      description =
+          "What clients do: commands, plain or compare_and_set (default: each seed draws it).")
+  private Optional<Workload> workload = Optional.empty();
+
+  @Option(
+      names = "--hazard",
+      paramLabel = "NAME",
+      description =
+          "Add a hazard that is known to break a guarantee, such as range_writes. These are"
+              + " otherwise left out. See testing/simulator/README.md.")
+  private List<Hazard> hazards = new ArrayList<>();
 
   @Override
   public Integer call() throws IOException {
     if (seeds < 1) {
       throw new ParameterException(spec.commandLine(), "--seeds must be 1 or more, got " + seeds);
     }
-    if (Collections.frequency(
-            List.of(
-                hasLiar,
-                hasOutages,
-                hasAbsences,
-                isCompareAndSet,
-                hasClockJumps,
-                hasCombinedFaults,
-                isMixed,
-                hasKeys),
-            true)
-        > 1) {
-      throw new ParameterException(
-          spec.commandLine(),
-          "pass either --liar or --outages or --conditional or --absences or --clocks or --combined or --mixed or --keys");
-    }
+    chooseByShortcuts();
     if (bugs) {
       Output output = Output.of(spec.commandLine());
-      output.warnUnused("--seeds", "with --bugs");
-      output.warnUnused("--from", "with --bugs");
-      output.warnUnused("--liar", "with --bugs");
-      output.warnUnused("--absences", "with --bugs");
-      output.warnUnused("--outages", "with --bugs");
-      output.warnUnused("--conditional", "with --bugs");
-      output.warnUnused("--clocks", "with --bugs");
-      output.warnUnused("--combined", "with --bugs");
-      output.warnUnused("--mixed", "with --bugs");
-      output.warnUnused("--keys", "with --bugs");
+      spec.options().stream()
+          .map(OptionSpec::longestName)
+          .filter(name -> !name.equals("--bugs"))
+          .forEach(name -> output.warnUnused(name, "with --bugs"));
       String classPath = System.getProperty("java.class.path");
       return SeededBugs.printTable(System.out, ProjectDirectory.root(), classPath) == 0 ? 0 : 1;
     }
@@ -157,64 +160,70 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     return run(first, new PrintStream(System.out, true, StandardCharsets.UTF_8)) == 0 ? 0 : 1;
   }
 
-  private SimulationReport simulate(long seed, PrintStream out) {
-    if (hasCombinedFaults) {
-      return seeds == 1
-          ? CombinedSimulation.trace(seed, CombinedSimulation.SETTINGS, out::println)
-          : CombinedSimulation.run(seed, CombinedSimulation.SETTINGS);
+  private void chooseByShortcuts() {
+    Map<Schedule, Boolean> schedules =
+        Map.of(
+            Schedule.LIAR, hasLiar,
+            Schedule.OUTAGES, hasOutages,
+            Schedule.ABSENCES, hasAbsences,
+            Schedule.CLOCKS, hasClockJumps,
+            Schedule.COMBINED, hasCombinedFaults,
+            Schedule.MIXED, isMixed);
+    schedule =
+        onlyOne(
+            schedule,
+            schedules,
+            "--schedule, --liar, --outages, --absences, --clocks, --combined and --mixed");
+    workload =
+        onlyOne(
+            workload,
+            Map.of(Workload.COMMANDS, hasKeys, Workload.COMPARE_AND_SET, isCompareAndSet),
+            "--workload, --keys and --conditional");
+  }
+
+  private <T> Optional<T> onlyOne(Optional<T> named, Map<T, Boolean> shortcuts, String options) {
+    List<T> chosen =
+        Stream.concat(named.stream(), shortcuts.keySet().stream().filter(shortcuts::get)).toList();
+    if (chosen.size() > 1) {
+      throw new ParameterException(spec.commandLine(), "pass only one of " + options);
     }
-    if (isMixed) {
-      return seeds == 1
-          ? MixedSimulation.trace(seed, MixedSimulation.SETTINGS, out::println)
-          : MixedSimulation.run(seed, MixedSimulation.SETTINGS);
+    return chosen.stream().findFirst();
+  }
+
+  private Plan planOf(long seed) {
+    Plan drawn = Plan.draw(seed).without(Hazard::isKnownToFail);
+    Plan plan =
+        drawn.with(schedule.orElse(drawn.schedule())).with(workload.orElse(drawn.workload()));
+    for (Hazard hazard : hazards) {
+      plan = plan.with(hazard);
     }
-    if (hasKeys) {
-      return KeySimulation.run(seed, SimulationSettings.DEFAULT);
-    }
-    if (isCompareAndSet) {
-      return CompareAndSetSimulation.run(seed, SimulationSettings.DEFAULT);
-    }
-    if (hasAbsences) {
-      return AbsenceSimulation.run(seed, AbsenceSimulation.SETTINGS);
-    }
-    if (hasClockJumps) {
-      return ClockSimulation.run(seed, ClockSimulation.SETTINGS);
-    }
-    if (hasOutages) {
-      return OutageSimulation.run(seed, OutageSimulation.SETTINGS);
-    }
-    return hasLiar
-        ? VerifiedSimulation.run(seed, VerifiedSimulation.SETTINGS)
-        : Simulation.run(seed, SimulationSettings.DEFAULT);
+    return plan;
   }
 
   /** Runs the seeds from {@code first} on and returns how many failed. */
   private long run(long first, PrintStream out) {
     out.println("seeds " + first + " to " + (first + seeds - 1));
+    if (hazards.isEmpty()) {
+      out.println("without the known failures, see testing/simulator/README.md#known-failures");
+    }
+    Conditions.Log log =
+        seeds == 1 ? new Conditions.Log(out::println, _ -> {}) : Conditions.Log.NONE;
     long started = System.nanoTime();
     long failed = 0;
     double virtualNanos = 0; // A double, because a long holds only 292 years of nanoseconds.
     long answered = 0;
     for (long done = 1; done <= seeds; done++) {
-      long seed = first + done - 1;
+      Plan plan = planOf(first + done - 1);
       try {
-        SimulationReport report = simulate(seed, out);
+        SimulationReport report = plan.run(log);
         virtualNanos += (double) report.virtualNanos();
         answered += report.answered();
       } catch (RuntimeException failure) {
-        failed++;
-        out.println("seed " + seed + " failed: " + failure.getMessage());
-        out.println(
-            "  replay: ./wcn simulate --seeds 1 --from "
-                + seed
-                + (isCompareAndSet ? " --conditional" : "")
-                + (hasAbsences ? " --absences" : "")
-                + (hasClockJumps ? " --clocks" : "")
-                + (hasCombinedFaults ? " --combined" : "")
-                + (isMixed ? " --mixed" : "")
-                + (hasKeys ? " --keys" : "")
-                + (hasLiar ? " --liar" : "")
-                + (hasOutages ? " --outages" : ""));
+        out.println("seed " + plan.seed() + " failed: " + failure.getMessage());
+        out.println("  replay: ./wcn simulate " + plan.toOptions());
+        if (failed++ == 0 && failure instanceof SimulationException) {
+          printShrunk(plan, out);
+        }
       }
       if (done % PROGRESS_EVERY == 0 && done < seeds) {
         out.println(done + " of " + seeds + " seeds, " + answered + " operations answered");
@@ -223,5 +232,15 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
     long ratio = (long) (virtualNanos / (double) (System.nanoTime() - started));
     out.println(seeds + " seeds, " + failed + " failed, ratio " + ratio + " : 1");
     return failed;
+  }
+
+  private static void printShrunk(Plan plan, PrintStream out) {
+    out.println("  shrinking, which can take minutes...");
+    Shrinker.Failure smallest = Shrinker.shrink(plan).orElseThrow();
+    out.printf(
+        "  %d steps are enough, with the hazards %s:%n",
+        smallest.steps().size(), smallest.plan().hazards());
+    smallest.history().forEach(line -> out.println("    " + line));
+    out.println("    " + smallest.cause().getMessage());
   }
 }

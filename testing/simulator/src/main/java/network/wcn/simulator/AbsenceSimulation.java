@@ -14,9 +14,11 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.Faults;
 import network.wcn.simulator.fault.Outages;
 import network.wcn.simulator.fault.Recovery;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
@@ -70,6 +72,7 @@ public final class AbsenceSimulation {
       new MapKey(new Namespace(OperatorId.ZERO, 1), SimulatedKeys.key(0));
 
   private final World world;
+  private final CommandWorkload commands;
   private final SplittableRandom random;
   private final History history;
   private final Workload workload;
@@ -77,8 +80,9 @@ public final class AbsenceSimulation {
   private final Outages outages;
   private final Keyspace keyspace;
 
-  private AbsenceSimulation(long seed, SimulationSettings settings) {
-    this.world = new World(seed, settings, World.Kind.WITH_ABSENCES);
+  private AbsenceSimulation(long seed, SimulationSettings settings, Conditions conditions) {
+    this.world = new World(seed, settings, World.Kind.WITH_ABSENCES, conditions);
+    this.commands = new CommandWorkload(world);
     this.random = world.splitRandom();
     this.history = new History(world.scenario);
     this.workload = new Workload(world, history);
@@ -88,8 +92,9 @@ public final class AbsenceSimulation {
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
-    return new AbsenceSimulation(seed, settings).run();
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
+    return new AbsenceSimulation(seed, settings, conditions).run();
   }
 
   private SimulationReport run() {
@@ -122,13 +127,15 @@ public final class AbsenceSimulation {
     }
     workload.pass(COPY_NANOS);
     new Recovery(world, history, workload, faults).healAndVerify(Scenario.ReadKind.RECORDS);
-    return new SimulationReport(
-        workload.answered(), workload.failed(), world.directAnswers, world.nowNanos());
+    return commands.finish(
+        new SimulationReport(
+            workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
   }
 
   private void work() {
     world.network.setLossPercent(world.settings.lossPercent());
     workload.workFor(world.settings.faultSeconds() * World.SECOND / 2);
+    commands.workFor(world.settings.faultSeconds() * World.SECOND * 2);
     workload.pass(2 * Recovery.SETTLING_NANOS);
     world.network.heal();
   }

@@ -17,6 +17,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
+import network.wcn.simulator.command.CommandWorkload;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
@@ -41,7 +43,7 @@ public final class ClockSimulation {
       new SimulationSettings(
           /* operators= */ 5,
           /* clients= */ 3,
-          /* keys= */ 2,
+          /* keys= */ 3,
           /* fields= */ 1,
           /* equalVersionPercent= */ 0,
           /* lossPercent= */ 3,
@@ -75,6 +77,7 @@ public final class ClockSimulation {
   private static final long IMMINENT_UNTIL_MICROS = 30_000_000;
 
   private final World world;
+  private final CommandWorkload commands;
   private final SplittableRandom random;
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<RecordKey> keys = new ArrayList<>();
@@ -88,8 +91,9 @@ public final class ClockSimulation {
 
   private record Value(Bytes bytes, Expiration expiration) {}
 
-  private ClockSimulation(long seed, SimulationSettings settings) {
-    this.world = new World(seed, settings, World.Kind.WITH_CLOCK_JUMPS);
+  private ClockSimulation(long seed, SimulationSettings settings, Conditions conditions) {
+    this.world = new World(seed, settings, World.Kind.WITH_CLOCK_JUMPS, conditions);
+    this.commands = new CommandWorkload(world, /* allowsTtls= */ false);
     this.random = world.splitRandom();
     for (int i = 0; i < settings.clients(); i++) {
       clients.add(new SimulatedClient(world, world.clocks.newClock()));
@@ -103,9 +107,10 @@ public final class ClockSimulation {
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
     int operators = Math.min(settings.operators(), 1 + 2 * Math.floorMod(seed, 3));
-    return new ClockSimulation(seed, settings.withOperators(operators)).run();
+    return new ClockSimulation(seed, settings.withOperators(operators), conditions).run();
   }
 
   private SimulationReport run() {
@@ -129,7 +134,9 @@ public final class ClockSimulation {
     // Advance the clocks until they almost reach the versions written under the wrong time.
     moveClocks(Math.max(0, wrongUntilSeconds - world.clocks.unixSeconds() - 150));
     work();
-    return new SimulationReport(answered, failed, world.directAnswers, world.nowNanos());
+    world.network.heal();
+    return commands.finish(
+        new SimulationReport(answered, failed, world.directAnswers, world.nowNanos()));
   }
 
   /**
@@ -196,6 +203,7 @@ public final class ClockSimulation {
       var _ = read(key);
     }
     keys.forEach(this::read);
+    commands.runFor(2 * World.SECOND);
     crashed.restart();
     world.pass(10 * World.SECOND);
   }

@@ -3,7 +3,6 @@ package network.wcn.simulator;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
@@ -11,8 +10,10 @@ import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.FaultPool;
 import network.wcn.simulator.fault.Recovery;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
@@ -76,6 +77,7 @@ public final class CombinedSimulation {
   private static final int GC_HOURS = GC_CLOCK_HOURS + 24 + 24;
 
   private final World world;
+  private final CommandWorkload commands;
   private final SplittableRandom random;
   private final FaultPool faults;
   private final SerialWorkload workload;
@@ -85,18 +87,18 @@ public final class CombinedSimulation {
 
   private int longIdlePeriods;
 
-  private CombinedSimulation(
-      long seed, SimulationSettings settings, Optional<Consumer<String>> log) {
+  private CombinedSimulation(long seed, SimulationSettings settings, Conditions conditions) {
     int operators = OPERATOR_COUNTS.get(Math.floorMod(seed, OPERATOR_COUNTS.size()));
     this.world =
         new World(
             seed,
             settings.withOperators(Math.min(operators, settings.operators())),
-            World.Kind.COMBINED);
-    log.ifPresent(world::traceTo);
+            World.Kind.COMBINED,
+            conditions);
     this.random = world.splitRandom();
     this.faults = new FaultPool(world);
     this.workload = new SerialWorkload(world, faults);
+    this.commands = new CommandWorkload(world, /* allowsTtls= */ !faults.hasClockSteps());
     this.nearestReads =
         Math.floorMod(seed, 4) == 2
             ? Optional.of(new NearestReadProbe(world, faults, workload.records()))
@@ -104,14 +106,9 @@ public final class CombinedSimulation {
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
-    return new CombinedSimulation(seed, settings, Optional.empty()).run();
-  }
-
-  /** Runs one seed, and writes each fault and operation to {@code log}. */
-  public static SimulationReport trace(
-      long seed, SimulationSettings settings, Consumer<String> log) {
-    return new CombinedSimulation(seed, settings, Optional.of(log)).run();
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
+    return new CombinedSimulation(seed, settings, conditions).run();
   }
 
   private SimulationReport run() {
@@ -124,12 +121,13 @@ public final class CombinedSimulation {
       nearestReads.ifPresent(NearestReadProbe::run);
       if (random.nextInt(4) > 0) {
         workload.work();
+        commands.runFor(2 * World.SECOND);
       }
       idle(Math.min(drawIdleNanos(), faults.maxIdleNanos()));
       checkStatus();
     }
     recover();
-    return workload.report();
+    return commands.finish(workload.report());
   }
 
   /**
@@ -169,6 +167,7 @@ public final class CombinedSimulation {
     if (!faults.mayUndoDeletes()) {
       return;
     }
+    commands.forgetKeys();
     for (RecordModel record : workload.records()) {
       world.operators.stream()
           .flatMap(operator -> stateIn(operator.database, record.key).stream())
@@ -254,6 +253,7 @@ public final class CombinedSimulation {
     for (int slot = 0; slot < world.operators.size(); slot++) {
       SimulatedDisk disk = world.operator(slot).database.disk;
       if (faults.hasOlderServers()
+          || world.conditions.runsCommands()
           || disk.level() == DiskBudget.Level.NO_WRITES
           || !disk.couldHold(liveBytes)) {
         faults.makeRoom(slot);

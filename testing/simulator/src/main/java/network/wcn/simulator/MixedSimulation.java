@@ -7,13 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.CatchUp;
+import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.Recovery;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
@@ -57,28 +58,24 @@ public final class MixedSimulation {
   private static final int MAX_MIGRATION_WAITS = 40;
 
   private final World world;
+  private final CommandWorkload commands;
   private final SplittableRandom random;
   private final MixedWorkload workload;
   private final Map<Integer, Long> returnedAtNanos = new HashMap<>();
   private OptionalInt awaySlot = OptionalInt.empty();
   private int nextSpareSlot = Keyspace.MIN_OPERATORS;
 
-  private MixedSimulation(long seed, SimulationSettings settings, Optional<Consumer<String>> log) {
-    this.world = new World(seed, settings, World.Kind.MIXED);
-    log.ifPresent(world::traceTo);
+  private MixedSimulation(long seed, SimulationSettings settings, Conditions conditions) {
+    this.world = new World(seed, settings, World.Kind.MIXED, conditions);
+    this.commands = new CommandWorkload(world, /* allowsTtls= */ false);
     this.random = world.splitRandom();
     this.workload = new MixedWorkload(world);
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
-    return new MixedSimulation(seed, settings, Optional.empty()).run();
-  }
-
-  /** Runs one seed, and writes each fault and operation to {@code log}. */
-  public static SimulationReport trace(
-      long seed, SimulationSettings settings, Consumer<String> log) {
-    return new MixedSimulation(seed, settings, Optional.of(log)).run();
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
+    return new MixedSimulation(seed, settings, conditions).run();
   }
 
   private SimulationReport run() {
@@ -98,11 +95,12 @@ public final class MixedSimulation {
       if (awaySlot.isPresent() || random.nextBoolean()) {
         workload.work(
             /* isConditional= */ awaySlot.isEmpty() && countNonReferenceMembers() >= MAJORITY);
+        commands.runFor(2 * World.SECOND);
       }
     }
     awaySlot.ifPresent(this::bringBack);
     workload.readAll();
-    return workload.report();
+    return commands.finish(workload.report());
   }
 
   private long drawIdleNanos() {

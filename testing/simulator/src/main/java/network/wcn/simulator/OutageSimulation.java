@@ -8,9 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Operation;
+import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.Faults;
 import network.wcn.simulator.fault.Outages;
 import network.wcn.simulator.fault.Recovery;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
@@ -63,6 +65,7 @@ public final class OutageSimulation {
   private static final long COPY_NANOS = 240 * World.SECOND;
 
   private final World world;
+  private final CommandWorkload commands;
   private final SplittableRandom random;
   private final History history;
   private final Workload workload;
@@ -73,8 +76,9 @@ public final class OutageSimulation {
   private final Recovery recovery;
   private final long workPeriodNanos;
 
-  private OutageSimulation(long seed, SimulationSettings settings) {
-    this.world = new World(seed, settings, World.Kind.WITH_OUTAGES);
+  private OutageSimulation(long seed, SimulationSettings settings, Conditions conditions) {
+    this.world = new World(seed, settings, World.Kind.WITH_OUTAGES, conditions);
+    this.commands = new CommandWorkload(world);
     this.random = world.splitRandom();
     this.history = new History(world.scenario);
     this.workload = new Workload(world, history);
@@ -87,8 +91,9 @@ public final class OutageSimulation {
   }
 
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
-    return new OutageSimulation(seed, settings).run();
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
+    return new OutageSimulation(seed, settings, conditions).run();
   }
 
   private SimulationReport run() {
@@ -99,8 +104,9 @@ public final class OutageSimulation {
     for (int round = 0; round < 2; round++) {
       workAndSwitchOff();
     }
-    return new SimulationReport(
-        workload.answered(), workload.failed(), world.directAnswers, world.nowNanos());
+    return commands.finish(
+        new SimulationReport(
+            workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
   }
 
   private void startEmptyAndLoseOneMachine() {
@@ -172,6 +178,7 @@ public final class OutageSimulation {
   private void work() {
     world.network.setLossPercent(world.settings.lossPercent());
     workload.workFor(workPeriodNanos);
+    commands.workFor(2 * workPeriodNanos);
     workload.pass(workPeriodNanos);
   }
 
@@ -192,6 +199,9 @@ public final class OutageSimulation {
     world.markIdleFor(offNanos);
     workload.pass(offNanos);
     outages.changeDisks();
+    if (!outages.isEachShardMajority(slot -> !outages.hasLostData(slot))) {
+      commands.forgetKeys();
+    }
     outages.lowerExpectationsToDisks(/* countsDisk= */ _ -> true);
   }
 
@@ -234,6 +244,7 @@ public final class OutageSimulation {
 
   /** Forces online the databases that wait for machines which are off, as their nodes advise. */
   private void acceptLoss() {
+    commands.forgetKeys();
     outages.lowerExpectationsToDisks(outages::isOn);
     for (int slot : outages.shuffledSlots()) {
       if (outages.isOn(slot) && outages.lacksOwnShard(slot)) {

@@ -8,6 +8,7 @@ import network.wcn.simulator.fault.Partitions;
 import network.wcn.simulator.fault.Recovery;
 import network.wcn.simulator.fault.Reorganisation;
 import network.wcn.simulator.fault.StaleProvider;
+import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.FinalReads;
@@ -42,8 +43,8 @@ public final class Simulation {
   private final FinalReads finalReads;
   private final Recovery recovery;
 
-  private Simulation(long seed, SimulationSettings settings) {
-    this.world = new World(seed, settings);
+  private Simulation(long seed, SimulationSettings settings, Conditions conditions) {
+    this.world = new World(seed, settings, World.Kind.PLAIN, conditions);
     History history = new History(world.scenario);
     this.workload = new Workload(world, history);
     this.owner = new SimulatedOwner(world);
@@ -54,8 +55,9 @@ public final class Simulation {
   }
 
   /** Runs one seed; throws a {@code SimulationException} if a guarantee is violated. */
-  public static SimulationReport run(long seed, SimulationSettings settings) {
-    return new Simulation(seed, settings).run();
+  public static SimulationReport run(
+      long seed, SimulationSettings settings, Conditions conditions) {
+    return new Simulation(seed, settings, conditions).run();
   }
 
   private SimulationReport run() {

@@ -3,8 +3,8 @@
  * machines with simulated disks, clocks and links.
  *
  * <p>Links lose, delay, duplicate and reorder messages. Start at {@link
- * network.wcn.simulator.Simulation}. Everything random comes from the seed, so a failing run
- * replays exactly.
+ * network.wcn.simulator.Plan}. Everything random comes from the seed, so a failing run replays
+ * exactly.
  */
 @NullMarked
 package network.wcn.simulator;

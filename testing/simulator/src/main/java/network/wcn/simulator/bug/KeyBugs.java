@@ -1,6 +1,7 @@
 package network.wcn.simulator.bug;
 
 import java.util.List;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.world.World;
 
@@ -35,11 +36,12 @@ final class KeyBugs {
               "true"),
           bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
-              "aWriteAfterAClearIsBackdated",
-              1,
-              "KeyDecision",
-              "Math.max(currentMicros, rangeFloor.micros())",
-              "currentMicros"),
+                  "aWriteAfterAClearIsBackdated",
+                  1,
+                  "KeyDecision",
+                  "Math.max(currentMicros, rangeFloor.micros())",
+                  "currentMicros")
+              .under(Hazard.RANGE_WRITES),
           bug(
                   "aReadOvertakesALocalUpdate",
                   112,
@@ -48,12 +50,14 @@ final class KeyBugs {
                   "pendingUpdates.size() < 0")
               .in(SimulationSettings.DEFAULT.withOperators(1)),
           bug(
-              "aLegacyTtlIsIgnored",
-              0,
-              "MapDraft",
-              "applies ? legacyTtls.ofMap()",
-              "false ? legacyTtls.ofMap()"),
-          bug("aRangeWriteIsNeverSwept", 65, "MapSweep", "!sweep.version.isNone()", "false"));
+                  "aLegacyTtlIsIgnored",
+                  0,
+                  "MapDraft",
+                  "applies ? legacyTtls.ofMap()",
+                  "false ? legacyTtls.ofMap()")
+              .under(Hazard.OLDER_HASHES),
+          bug("aRangeWriteIsNeverSwept", 65, "MapSweep", "!sweep.version.isNone()", "false")
+              .under(Hazard.RANGE_WRITES));
 
   private KeyBugs() {}
 

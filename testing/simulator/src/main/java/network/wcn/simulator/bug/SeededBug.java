@@ -7,16 +7,15 @@ import java.io.OutputStream;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.tools.FileObject;
@@ -35,6 +34,9 @@ import network.wcn.simulator.MixedSimulation;
 import network.wcn.simulator.OutageSimulation;
 import network.wcn.simulator.Simulation;
 import network.wcn.simulator.VerifiedSimulation;
+import network.wcn.simulator.run.Conditions;
+import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.world.World;
@@ -50,6 +52,7 @@ import network.wcn.simulator.world.World;
  * @param broken the replacement for {@code line}
  * @param settings settings under which the bug often shows
  * @param kind the simulation that detects it
+ * @param hazards what a run with commands needs to detect it
  */
 record SeededBug(
     String name,
@@ -58,40 +61,43 @@ record SeededBug(
     String line,
     String broken,
     SimulationSettings settings,
-    World.Kind kind) {
+    World.Kind kind,
+    Set<Hazard> hazards) {
   private static final int MAX_SEEDS = 1_000;
+
+  SeededBug(
+      String name,
+      int seed,
+      String file,
+      String line,
+      String broken,
+      SimulationSettings settings,
+      World.Kind kind) {
+    this(name, seed, file, line, broken, settings, kind, Set.of());
+  }
+
+  /** Returns the same bug, to be searched for under a hazard. */
+  SeededBug under(Hazard hazard) {
+    return new SeededBug(name, seed, file, line, broken, settings, kind, Set.of(hazard));
+  }
 
   /** Returns the same bug with other settings. */
   SeededBug in(SimulationSettings other) {
-    return new SeededBug(name, seed, file, line, broken, other, kind);
+    return new SeededBug(name, seed, file, line, broken, other, kind, hazards);
   }
 
   /** Runs a seed with this bug's settings, on the unchanged code. */
   SimulationReport runWithoutBug(long seed) {
     return switch (kind) {
-      case PLAIN -> Simulation.run(seed, settings);
-      case COMPARE_AND_SET -> CompareAndSetSimulation.run(seed, settings);
-      case WITH_CLOCK_JUMPS -> ClockSimulation.run(seed, settings);
+      case PLAIN -> Simulation.run(seed, settings, Conditions.NONE);
+      case COMPARE_AND_SET -> CompareAndSetSimulation.run(seed, settings, Conditions.NONE);
+      case WITH_CLOCK_JUMPS -> ClockSimulation.run(seed, settings, Conditions.NONE);
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
-      case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings);
-      case COMBINED -> CombinedSimulation.run(seed, settings);
-      case KEYS -> KeySimulation.run(seed, settings);
-      case MIXED -> MixedSimulation.run(seed, settings);
-      case WITH_OUTAGES -> OutageSimulation.run(seed, settings);
-    };
-  }
-
-  private Class<?> simulation() {
-    return switch (kind) {
-      case PLAIN -> Simulation.class;
-      case COMPARE_AND_SET -> CompareAndSetSimulation.class;
-      case WITH_CLOCK_JUMPS -> ClockSimulation.class;
-      case WITH_LIAR -> VerifiedSimulation.class;
-      case WITH_ABSENCES -> AbsenceSimulation.class;
-      case COMBINED -> CombinedSimulation.class;
-      case KEYS -> KeySimulation.class;
-      case MIXED -> MixedSimulation.class;
-      case WITH_OUTAGES -> OutageSimulation.class;
+      case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings, Conditions.NONE);
+      case COMBINED -> CombinedSimulation.run(seed, settings, Conditions.NONE);
+      case KEYS -> KeySimulation.run(seed, settings, Conditions.ofCommands(seed, hazards));
+      case MIXED -> MixedSimulation.run(seed, settings, Conditions.NONE);
+      case WITH_OUTAGES -> OutageSimulation.run(seed, settings, Conditions.NONE);
     };
   }
 
@@ -115,20 +121,20 @@ record SeededBug(
   /** Compiles the changed class and runs seeds from {@code first} on until one fails. */
   private Optional<Detection> detect(Sources sources, int first, int seeds) throws IOException {
     try {
-      ClassLoader changed = new ChangedClasses(compile(sources));
-      Object settingsCopy = copySettings(changed);
       Method run =
-          changed
-              .loadClass(simulation().getName())
-              .getMethod("run", long.class, settingsCopy.getClass());
+          new ChangedClasses(compile(sources))
+              .loadClass(SeededBugs.class.getName())
+              .getMethod("run", String.class, long.class);
       for (long seed = first; seed < first + seeds; seed++) {
         try {
-          run.invoke(null, seed, settingsCopy);
+          run.invoke(null, name, seed);
         } catch (InvocationTargetException failed) {
-          String failure = String.valueOf(failed.getCause());
-          return Optional.of(
-              new Detection(
-                  seed, failure.replaceFirst(".*broken: ", "").replaceFirst("\\. .*", "")));
+          if (hazards.isEmpty() || passesWithoutBug(seed)) {
+            String failure = String.valueOf(failed.getCause());
+            return Optional.of(
+                new Detection(
+                    seed, failure.replaceFirst(".*broken: ", "").replaceFirst("\\. .*", "")));
+          }
         }
       }
       return Optional.empty();
@@ -142,16 +148,14 @@ record SeededBug(
     return name;
   }
 
-  /** Returns the settings as an object of the other loader's class. */
-  private Object copySettings(ClassLoader loader) throws ReflectiveOperationException {
-    List<Object> values = new ArrayList<>();
-    for (RecordComponent component : SimulationSettings.class.getRecordComponents()) {
-      values.add(component.getAccessor().invoke(settings));
+  /** A hazard may break a guarantee by itself. */
+  private boolean passesWithoutBug(long seed) {
+    try {
+      SimulationReport _ = runWithoutBug(seed);
+      return true;
+    } catch (SimulationException _) {
+      return false;
     }
-    return loader
-        .loadClass(SimulationSettings.class.getName())
-        .getConstructors()[0]
-        .newInstance(values.toArray());
   }
 
   /** Returns the source of {@link #file} with the bug injected. */

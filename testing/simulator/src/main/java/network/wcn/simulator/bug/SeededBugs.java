@@ -249,6 +249,13 @@ public final class SeededBugs {
     return undetectedCount;
   }
 
+  /** Runs a seed of the named bug's simulation. Called in the class loader that has the bug. */
+  public static void run(String bugName, long seed) {
+    SeededBug named =
+        ALL.stream().filter(bug -> bug.name().equals(bugName)).findFirst().orElseThrow();
+    var _ = named.runWithoutBug(seed);
+  }
+
   /**
    * Returns a bug that replaces {@code original} in the class {@code file}. {@code seed} is known
    * to detect it.

@@ -17,6 +17,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.SimulatedChain;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedDirectory;
@@ -74,7 +75,7 @@ public final class FaultPool {
   public FaultPool(World world) {
     this.world = world;
     this.random = world.splitRandom();
-    if (!world.scenario.isMixed() && random.nextInt(6) == 0) {
+    if (!world.scenario.isMixed() && !world.conditions.runsCommands() && random.nextInt(6) == 0) {
       IntStream.range(0, random.nextInt(1, 4)).forEach(_ -> oldReleaseSlots.add(anySlot()));
       oldReleaseSlots.forEach(slot -> database(slot).gc.disableFullRepair());
     }
@@ -214,16 +215,31 @@ public final class FaultPool {
     int variant = random.nextInt(4);
     boolean isPartitioned = variant == 0;
     boolean stopsNodesToo = variant > 1;
-    world.trace(() -> "operator " + slot + " leaves in way " + variant);
     if (isPartitioned) {
-      world.network.cutOff(slot);
+      partition(slot);
       world.wake();
       world.pass(120 * World.SECOND); // Wait, because a replica does not notice a brief partition.
+    } else if (stopsNodesToo && world.conditions.has(Hazard.SUSPENDED_MACHINES)) {
+      world.trace(() -> "operator " + slot + " is suspended");
+      world.network.cutOff(slot);
+      database(slot).suspend();
+      world.pass(120 * World.SECOND);
     } else {
+      world.trace(() -> "operator " + slot + (stopsNodesToo ? " stops" : " stops its database"));
       database(slot).crash();
       if (stopsNodesToo) {
         world.operator(slot).nodes.forEach(SimulatedNode::crash);
       }
+    }
+  }
+
+  private void partition(int slot) {
+    if (world.conditions.has(Hazard.ONE_WAY_PARTITIONS)) {
+      world.trace(() -> "nobody can call operator " + slot);
+      world.network.cutInbound(slot);
+    } else {
+      world.trace(() -> "operator " + slot + " is cut off");
+      world.network.cutOff(slot);
     }
   }
 
@@ -232,6 +248,7 @@ public final class FaultPool {
     awaySlots.remove(slot);
     returnedAtNanos.put(slot, world.nowNanos());
     world.network.reconnect(slot);
+    database(slot).resume();
     database(slot).restart();
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
     world.nodes().forEach(SimulatedNode::sampleClocks);

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.DiskBudget;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedNode;
@@ -57,16 +58,20 @@ public final class Faults {
       Kind kind = Kind.values()[random.nextInt(kindCount)];
       long durationNanos = random.nextLong(World.SECOND / 5, 3 * World.SECOND);
       boolean hitsRegion = world.scenario.geography().isPresent() && random.nextInt(6) == 0;
-      world.after(
-          atNanos,
-          hitsRegion
-              ? () -> breakRegion(victim, durationNanos)
-              : () -> injectFault(victim, kind, durationNanos));
+      if (world.takesStep()) {
+        world.after(
+            atNanos,
+            hitsRegion
+                ? () -> breakRegion(victim, durationNanos)
+                : () -> injectFault(victim, kind, durationNanos));
+      }
       atNanos += random.nextLong(World.SECOND / 5, 3 * World.SECOND / 2);
     }
   }
 
   private void injectFault(int victim, Kind kind, long durationNanos) {
+    world.trace(
+        () -> "%s at operator %d for %d ms".formatted(kind, victim, durationNanos / World.MILLI));
     SimulatedOperator operator = world.operator(victim);
     switch (kind) {
       case DATABASE_CRASH -> {
@@ -98,7 +103,11 @@ public final class Faults {
       case COMPACTION -> operator.database.compact();
       case FULL_DISKS -> fillDisks(operator, durationNanos);
       case PARTITION -> {
-        world.network.cutOff(victim);
+        if (world.conditions.has(Hazard.ONE_WAY_PARTITIONS)) {
+          world.network.cutInbound(victim);
+        } else {
+          world.network.cutOff(victim);
+        }
         world.after(durationNanos, () -> world.network.reconnect(victim));
       }
       case WRONG_CLOCKS -> {
@@ -129,6 +138,9 @@ public final class Faults {
   /** Cuts off all operators in the region of {@code victim}, or crashes all their servers. */
   private void breakRegion(int victim, long durationNanos) {
     boolean isCut = random.nextBoolean();
+    world.trace(() ->
+        "operators %s fail for %d ms"
+            .formatted(slotsInRegionOf(victim), durationNanos / World.MILLI));
     for (int slot : slotsInRegionOf(victim)) {
       if (isCut) {
         world.network.cutOff(slot);
@@ -226,6 +238,7 @@ public final class Faults {
   }
 
   private void startLongOutage(int slot) {
+    world.trace(() -> "the database of operator " + slot + " stops");
     away.add(world.operator(slot));
     world.operator(slot).database.crash();
   }
@@ -259,6 +272,7 @@ public final class Faults {
         operator.database.loseData(wipesDisk);
         wipesDisk = false; // Any further database returns with an old backup.
       }
+      world.trace(() -> "the database of operator " + operator.nodes.getFirst().slot + " returns");
       operator.database.restart();
       startRebuild(operator);
     }

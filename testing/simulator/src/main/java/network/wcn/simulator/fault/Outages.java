@@ -41,6 +41,9 @@ public final class Outages {
   private final SplittableRandom random;
   private final Map<Integer, SimulatedDirectory> backups = new HashMap<>();
 
+  /** Whether operators run {@code wcn db compact --trust-clock} after a downtime. */
+  private final boolean compactsFirst;
+
   /** What a machine finds on its disk when it starts again. */
   private enum Disk {
     INTACT,
@@ -53,6 +56,8 @@ public final class Outages {
     this.world = world;
     this.history = history;
     this.random = world.splitRandom();
+    this.compactsFirst =
+        world.conditions.runsCommands() && world.splitConditionRandom().nextBoolean();
     world.operators.forEach(operator -> backUp(operator.nodes.getFirst().slot));
   }
 
@@ -78,6 +83,7 @@ public final class Outages {
   }
 
   public void switchOff(int slot) {
+    world.trace(() -> "operator " + slot + " is switched off");
     if (database(slot).isUp()) {
       database(slot).crash();
     }
@@ -85,7 +91,16 @@ public final class Outages {
   }
 
   public void switchOn(int slot) {
+    boolean wasOff = !isOn(slot);
     database(slot).restart();
+    if (wasOff) {
+      world.trace(
+          () -> "operator " + slot + " is switched on" + (compactsFirst ? " and compacted" : ""));
+      if (compactsFirst) {
+        database(slot).gc.trustClock();
+        database(slot).compact();
+      }
+    }
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
   }
 
@@ -176,6 +191,11 @@ public final class Outages {
    */
   public boolean isMajority(ShardId shard, IntPredicate matches) {
     return replicaSets(shard).stream().allMatch(set -> isMajority(set, matches));
+  }
+
+  public boolean isEachShardMajority(IntPredicate matches) {
+    return SimulatedKeys.shards(world.settings).stream()
+        .allMatch(shard -> isMajority(shard, matches));
   }
 
   /** Returns whether a majority of the current replicas matches, ignoring a migration. */

@@ -11,7 +11,9 @@ public enum Guarantee {
   ANSWERS_ARE_VALID("every answer is one that the writes allow"),
   CONDITIONS_HOLD(
       "a conditional write is applied once, to the record that it expects, or not at all"),
-  KEYS_ARE_ATOMIC("no read sees a part of an atomic update"),
+  COMMANDS_MATCH_THE_MODEL("commands behave as if they ran one after another on Redis"),
+  EACH_REPLICA_IS_COMPLETE("once faults end, each replica and a backup alone hold every key"),
+  KEY_SPACES_ARE_FENCED("a network acknowledges no write to a namespace that it has handed over"),
   NOBODY_STARVES("a distant client can update a record that a near one keeps changing"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),

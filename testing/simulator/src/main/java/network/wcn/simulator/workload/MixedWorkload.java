@@ -11,6 +11,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.workload.RecordModel.State;
@@ -70,6 +71,11 @@ public final class MixedWorkload {
             create(record);
           }
         }
+        case 7, 8 -> {
+          if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
+            record.certainState().filter(this::livesLong).ifPresent(old -> renew(record, old));
+          }
+        }
         default -> {}
       }
     }
@@ -80,6 +86,17 @@ public final class MixedWorkload {
         .certainState()
         .filter(state -> state.expiration().isPast(nowUnixSeconds() - 1))
         .isPresent();
+  }
+
+  private boolean livesLong(State state) {
+    return state.isSurelyLive(nowUnixSeconds() + SHORT_TTL_SECONDS);
+  }
+
+  private void renew(RecordModel record, State old) {
+    State next = new State(old.value(), new Expiration(nowUnixSeconds() + LONG_TTL_SECONDS));
+    ClientResult _ =
+        client.write(
+            record, next, new Operation.SetExp(record.key, next.expiration(), nextVersion(record)));
   }
 
   private State newValue() {

@@ -12,10 +12,12 @@ public final class Clocks {
 
   private final EventQueue queue;
   private final SplittableRandom random;
+  private final boolean hasSkew;
   private long shiftNanos;
   private boolean wereSetBack;
 
-  Clocks(EventQueue queue, SplittableRandom random) {
+  Clocks(EventQueue queue, SplittableRandom random, boolean hasSkew) {
+    this.hasSkew = hasSkew;
     this.queue = queue;
     this.random = random;
   }
@@ -31,6 +33,11 @@ public final class Clocks {
     wereSetBack |= nanos < 0;
   }
 
+  /** Returns how far apart the clocks of two servers can be, unless a fault changes them. */
+  public long maxSkewNanos() {
+    return hasSkew ? SKEW_NANOS : 0;
+  }
+
   public boolean wereSetBack() {
     return wereSetBack;
   }
@@ -41,7 +48,7 @@ public final class Clocks {
 
   /** Returns a new clock with a random skew. */
   public Clock newClock() {
-    return new Clock(random.nextLong(-SKEW_NANOS / 2, SKEW_NANOS / 2));
+    return new Clock(hasSkew ? random.nextLong(-SKEW_NANOS / 2, SKEW_NANOS / 2) : 0);
   }
 
   /** Returns a clock that is {@code nanos} ahead of the true time. */

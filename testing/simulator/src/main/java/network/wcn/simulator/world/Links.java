@@ -25,6 +25,9 @@ public final class Links {
   /** Since when each single route has been cut. */
   private final Map<Route, Long> cutSinceNanos = new HashMap<>();
 
+  /** Since when nobody can call each operator whose own calls still work. */
+  private final Map<Integer, Long> inboundCutSinceNanos = new HashMap<>();
+
   private int lossPercent;
 
   /** Both directions between two endpoints. */
@@ -48,6 +51,12 @@ public final class Links {
 
   public void reconnect(int operator) {
     cutOff.remove(operator);
+    inboundCutSinceNanos.remove(operator);
+  }
+
+  /** Drops all calls to an operator, as a firewall does. Its own calls and their replies pass. */
+  public void cutInbound(int operator) {
+    inboundCutSinceNanos.putIfAbsent(operator, queue.nowNanos());
   }
 
   /** Partitions two endpoints from each other; each still reaches all others. */
@@ -59,27 +68,45 @@ public final class Links {
     cutSinceNanos.remove(Route.between(one, other));
   }
 
-  boolean isCut(int one, int other) {
+  boolean canCall(int caller, int callee) {
+    return !isCut(caller, callee) && !isInboundCut(caller, callee, 0);
+  }
+
+  private boolean isInboundCut(int caller, int callee, long forNanos) {
+    Long since = inboundCutSinceNanos.get(callee);
+    return since != null && caller != callee && queue.nowNanos() - since >= forNanos;
+  }
+
+  private boolean isCut(int one, int other) {
     return cutOff.contains(one)
         || cutOff.contains(other)
         || cutSinceNanos.containsKey(Route.between(one, other));
   }
 
-  /** Returns whether both ends have noticed that their route is cut. */
-  boolean isKnownCut(int one, int other) {
-    Long since = cutSinceNanos.get(Route.between(one, other));
-    return since != null && queue.nowNanos() - since >= World.DETECTION_NANOS;
+  /** Returns whether a caller has noticed that its route is cut. */
+  boolean isKnownCut(int caller, int callee) {
+    Long since = cutSinceNanos.get(Route.between(caller, callee));
+    return (since != null && queue.nowNanos() - since >= World.DETECTION_NANOS)
+        || isInboundCut(caller, callee, World.DETECTION_NANOS);
   }
 
   /** Ends all partitions and message loss. */
   public void heal() {
     cutOff.clear();
+    inboundCutSinceNanos.clear();
     cutSinceNanos.clear();
     lossPercent = 0;
   }
 
   public void setLossPercent(int percent) {
     lossPercent = percent;
+  }
+
+  /** Sends the request of a call, which {@link #cutInbound} can stop. */
+  void call(int caller, int callee, Runnable delivery) {
+    if (!isInboundCut(caller, callee, 0)) {
+      send(caller, callee, delivery);
+    }
   }
 
   /** Delivers a message, unless it is lost. Within one endpoint, it always arrives. */

@@ -1,6 +1,7 @@
 package network.wcn.simulator.world;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -14,6 +15,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.wire.stored.StoredValue;
 
 /**
  * Models how a database of the reference implementation differs from ours. It ignores trailers,
@@ -61,6 +63,22 @@ final class ReferenceDatabase {
         new RecordHeader(
             stored.header().kind(), header.version(), header.expiration(), header.version());
     return new StoredRecord(raised, stored.payload());
+  }
+
+  /**
+   * Returns a record as our servers decode it from the reference's stored form. That has a payload
+   * or none, whole seconds and one version, so a delete and a bare expiration look alike.
+   */
+  static StoredRecord asReceived(StoredRecord record) {
+    RecordHeader header = record.header();
+    StoredValue stored =
+        new StoredValue(
+            Optional.of(record.payload()).filter(_ -> header.kind() == PayloadKind.VALUE),
+            header.expiration().unixSeconds(),
+            OptionalLong.of(header.version().micros()),
+            /* created= */ 0,
+            /* detail= */ 0);
+    return stored.record().orElseThrow();
   }
 
   /** Returns what a compaction leaves of a record. */

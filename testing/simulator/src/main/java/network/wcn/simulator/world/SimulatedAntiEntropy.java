@@ -71,7 +71,7 @@ public record SimulatedAntiEntropy(World world) {
       Map<Integer, ShardPage> pages = new TreeMap<>();
       for (int replica : replicas) {
         SimulatedDatabase database = world.operator(replica).database;
-        world.send(
+        world.network.call(
             node.slot,
             replica,
             () -> {

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.instance.NetworkId;
@@ -18,6 +19,8 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ReplicaSet;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
@@ -29,6 +32,7 @@ import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ipv4Address;
+import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.KeyspaceProposal;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.Ledger;
@@ -41,6 +45,7 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.simulator.run.Hazard;
 
 /**
  * Simulates the cluster's smart contract, whose events reach nodes late, or not at all. Sometimes
@@ -53,6 +58,20 @@ public final class SimulatedChain {
 
   /** The ID of all clients; every operator lists it. */
   static final PeerId CLIENT = peer(0, 100);
+
+  /** The namespaces that clients may use besides the shared one. */
+  public static final List<Namespace> NAMESPACES =
+      IntStream.range(0, 64).mapToObj(index -> new Namespace(id(0), index)).toList();
+
+  /** The one of them that can be handed over to a key space. */
+  public static final Namespace OF_KEY_SPACE = NAMESPACES.getLast();
+
+  private static final AuthorizedClient GRANT =
+      AuthorizedClient.of(CLIENT, NAMESPACES.stream().mapToInt(Namespace::index).toArray());
+
+  // The settings consist of an index into the placements, and a byte with these flags.
+  private static final int FINALIZED = 1;
+  private static final int HAS_KEY_SPACE = 2;
 
   private static final long MAX_EVENT_DELAY_NANOS = 900 * World.MILLI;
   private static final long LATE_EVENT_DELAY_NANOS = 12 * World.SECOND;
@@ -73,6 +92,7 @@ public final class SimulatedChain {
 
   private final List<ContractView> pastViews = new ArrayList<>();
   private Ledger ledger;
+  private int flags;
 
   /**
    * The states that a reorganisation could return to, oldest first; empty while every block is
@@ -83,6 +103,12 @@ public final class SimulatedChain {
   SimulatedChain(World world, SplittableRandom random) {
     this.world = world;
     this.random = random;
+    boolean isFinalizedLater =
+        world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
+    this.flags =
+        world.conditions.runsCommands() && !world.scenario.isMixed() && !isFinalizedLater
+            ? FINALIZED
+            : 0;
     List<OperatorEntry> members =
         IntStream.range(0, Math.min(INITIAL_OPERATORS, world.settings.operators()))
             .mapToObj(SimulatedChain::entry)
@@ -114,7 +140,25 @@ public final class SimulatedChain {
     return new ContractSettings(
         4096,
         Math.min(ReplicaSet.MIN_SIZE, world.settings.operators()),
-        Bytes.of((byte) (placements.size() - 1)));
+        Bytes.of((byte) (placements.size() - 1), (byte) flags));
+  }
+
+  public boolean isFinalized() {
+    return (flags & FINALIZED) != 0;
+  }
+
+  public void finalizeRelease() {
+    setFlag(FINALIZED);
+  }
+
+  /** Stops the writes of {@link #OF_KEY_SPACE}, as the first step of its registration does. */
+  public void registerKeySpace() {
+    setFlag(HAS_KEY_SPACE);
+  }
+
+  private void setFlag(int flag) {
+    flags |= flag;
+    call(OWNER, new ContractCall.UpdateSettings(latestSettings()));
   }
 
   /** Returns the owner's calls for a migration to {@code layout}. */
@@ -127,20 +171,23 @@ public final class SimulatedChain {
     // All placements ask for the same strategy number, so that numbers get reused.
     KeyspaceProposal proposal =
         KeyspaceProposal.of(
-            view(), dataReader().settings(view().settings()), placement, /* fingerprint= */ 0);
+            view(),
+            dataReader(/* isOldRelease= */ false).settings(view().settings()),
+            placement,
+            /* fingerprint= */ 0);
     placements.add(proposal.settings().placements());
     return List.of(
         new ContractCall.UpdateSettings(latestSettings()),
         new ContractCall.StartMigration(proposal.keyspace()));
   }
 
-  private SimplifiedDataReader dataReader() {
+  private SimplifiedDataReader dataReader(boolean isOldRelease) {
     return new SimplifiedDataReader(
         world.scenario.propagationSeconds(),
         placements,
         world.liar.isPresent(),
         world.maxTtl,
-        world.kind == World.Kind.KEYS);
+        isOldRelease);
   }
 
   /** Returns the keyspace in force, and the one that a migration leads to. */
@@ -178,11 +225,21 @@ public final class SimulatedChain {
 
   /** Returns a view reader for one node. All readers share one cache of computed keyspaces. */
   public ClusterViewReader reader() {
+    return reader(/* isOldRelease= */ false);
+  }
+
+  /** A node of the release before ignores the finalized release, and key spaces. */
+  ClusterViewReader reader(boolean isOldRelease) {
     return new ClusterViewReader(
-        dataReader(),
-        layout ->
-            keyspaces.computeIfAbsent(
-                layout, _ -> Keyspace.of(layout, SimulatedKeys.scope(world.settings))));
+        dataReader(isOldRelease),
+        layout -> keyspaces.computeIfAbsent(layout, _ -> Keyspace.of(layout, computedShards())));
+  }
+
+  /** A coordinator looks up the shard of a listing's prefix, although it asks all operators. */
+  private ShardSet computedShards() {
+    ShardId ofEmptyPrefix = ShardId.of(Bytes.empty());
+    return SimulatedKeys.scope(world.settings)
+        .with(List.of(new ShardSet.Range(ofEmptyPrefix, ofEmptyPrefix)));
   }
 
   public ContractView view() {
@@ -255,19 +312,30 @@ public final class SimulatedChain {
         .orElse(slot);
   }
 
-  /** Decodes this chain's simplified data: one byte for each operator, and one for the settings. */
+  /** Decodes this chain's simplified data: one byte for each operator, and two for the settings. */
   private record SimplifiedDataReader(
       int propagationSeconds,
       List<Map<Integer, Placement>> placements,
       boolean allowsVerifiedNamespaces,
       Duration maxTtl,
-      boolean isFinalized)
+      boolean isOldRelease)
       implements ContractDataReader {
     @Override
     public NetworkReleases releases(ContractSettings settings) {
-      return isFinalized
+      return has(settings, FINALIZED)
           ? NetworkReleases.NONE.finalizing(new Release(0, 7, 0))
           : NetworkReleases.NONE;
+    }
+
+    @Override
+    public KeySpaceRegistry keySpaces(ContractSettings settings) {
+      return has(settings, HAS_KEY_SPACE)
+          ? KeySpaceRegistry.EMPTY.withPending("regional", OF_KEY_SPACE)
+          : KeySpaceRegistry.EMPTY;
+    }
+
+    private boolean has(ContractSettings settings, int flag) {
+      return !isOldRelease && (settings.extra().at(1) & flag) != 0;
     }
 
     @Override
@@ -284,8 +352,7 @@ public final class SimulatedChain {
                 3010 + node,
                 /* secondaryPort= */ 3012));
       }
-      return new NodeOperator(
-          entry.id(), "operator " + slot, nodes, List.of(AuthorizedClient.of(CLIENT)));
+      return new NodeOperator(entry.id(), "operator " + slot, nodes, List.of(GRANT));
     }
 
     @Override

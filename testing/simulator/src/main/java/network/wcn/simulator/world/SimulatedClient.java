@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.client.ClientCall;
@@ -88,18 +89,23 @@ public final class SimulatedClient {
 
   /** Starts an operation, and calls {@code then} once with its result. */
   public void run(Operation operation, Consumer<ClientResult> then) {
+    runWithOutcome(operation, (result, _) -> then.accept(result));
+  }
+
+  /** Like {@link #run}, and also tells whether an operation that has failed may take effect. */
+  public void runWithOutcome(Operation operation, BiConsumer<ClientResult, Boolean> then) {
     new RunningCall(operation, then).begin();
   }
 
   private final class RunningCall {
     final Operation operation;
-    final Consumer<ClientResult> then;
+    final BiConsumer<ClientResult, Boolean> then;
     final ClientCall<SimulatedNode> call;
 
     /** Identifies the latest timer. Earlier timers do nothing when they fire. */
     long latestTimer;
 
-    RunningCall(Operation operation, Consumer<ClientResult> then) {
+    RunningCall(Operation operation, BiConsumer<ClientResult, Boolean> then) {
       this.operation = operation;
       this.then = then;
       this.call = new ClientCall<>(POLICY, choice, SimulatedClient.this::isOpen, world.nowNanos());
@@ -138,7 +144,7 @@ public final class SimulatedClient {
       if (result instanceof ClientResult.Answered(Answer answer)) {
         versions.observe(operation, answer, unixMicros());
       }
-      then.accept(result);
+      then.accept(result, call.hasUnknownOutcome());
     }
 
     private void wakeAt(long atNanos) {
@@ -156,7 +162,7 @@ public final class SimulatedClient {
       long sentNanos = world.nowNanos();
       Consumer<StorageResponse> answer =
           response -> world.send(node.slot, Links.CLIENTS, () -> answered(attempt, response));
-      world.send(
+      world.network.call(
           Links.CLIENTS,
           node.slot,
           () ->

@@ -41,7 +41,7 @@ final class SimulatedConnection {
     Request request = new Request(deadlineNanos, whenEnded);
     Consumer<StorageResponse> answer =
         response -> world.send(to, from, () -> request.end(new ReplicaReply.Answered(response)));
-    world.send(from, to, () -> serve.accept(node, answer));
+    world.network.call(from, to, () -> serve.accept(node, answer));
     request.checkLater();
   }
 

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -59,18 +60,9 @@ import network.wcn.domain.verified.SignatureCheck;
  * crash it, fill its disk or make it lose data.
  */
 public final class SimulatedDatabase {
-  private static final PageLimits SMALL_PAGES = new PageLimits(4, 1 << 16);
-
-  /**
-   * Larger pages for atomic keys. With small pages, an atomic read of the largest map would time
-   * out. In production, such a read needs only a few pages.
-   */
-  private static final PageLimits ATOMIC_KEY_PAGES = new PageLimits(48, 1 << 16);
-
+  private static final int PAGE_BYTES = 1 << 16;
   private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
-
-  private static final long SWEEP_DELAY_NANOS = 10 * World.SECOND;
 
   private static final long MAX_SWEEP_DELAY_NANOS = 600 * World.SECOND;
 
@@ -96,6 +88,8 @@ public final class SimulatedDatabase {
   private long copiedAtNanos = Long.MIN_VALUE;
   private long latestWriteSeconds;
   private boolean hasSlowSyncs;
+  private OptionalLong suspendedSinceNanos = OptionalLong.empty();
+  private long suspendedNanos;
 
   /** Counts crashes, so that a sync that was scheduled before a crash does not run. */
   private int incarnation;
@@ -104,13 +98,16 @@ public final class SimulatedDatabase {
     this.world = world;
     this.runsReference = runsReference;
     this.clock = world.clocks.newClock();
-    this.store = new SimulatedStore(this::merge, () -> world.after(SWEEP_DELAY_NANOS, this::sweep));
+    this.store =
+        new SimulatedStore(
+            () -> this.runsReference,
+            () -> world.after(world.conditions.thresholds().sweepDelayNanos(), this::sweep));
     this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
     StorageReads reads =
         new StorageReads(
             store,
-            world.kind == World.Kind.KEYS ? ATOMIC_KEY_PAGES : SMALL_PAGES,
+            new PageLimits(world.conditions.thresholds().pageEntries(), PAGE_BYTES),
             () -> replica.unreadableShards(),
             /* isOverdue= */ () -> false,
             this::origin,
@@ -119,10 +116,6 @@ public final class SimulatedDatabase {
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRunId(), identity, new IdentityFile());
     updateOwnershipStatus();
-  }
-
-  private StoredRecord merge(StoredRecord stored, StoredRecord incoming) {
-    return runsReference ? ReferenceDatabase.merge(stored, incoming) : stored.merge(incoming);
   }
 
   ReferenceOrigin origin() {
@@ -224,6 +217,25 @@ public final class SimulatedDatabase {
   /** Returns whether the operator's nodes have noticed that this database is down. */
   boolean isKnownDown() {
     return !isUp && world.nowNanos() - downSinceNanos > World.DETECTION_NANOS;
+  }
+
+  /** Stops the monotonic clock and the background work of this database's machine. */
+  public void suspend() {
+    GcCutoff _ = gc.tick();
+    suspendedSinceNanos = OptionalLong.of(world.nowNanos());
+  }
+
+  public void resume() {
+    suspendedNanos += world.nowNanos() - suspendedSinceNanos.orElse(world.nowNanos());
+    suspendedSinceNanos = OptionalLong.empty();
+  }
+
+  boolean isSuspended() {
+    return suspendedSinceNanos.isPresent();
+  }
+
+  long monotonicNanos() {
+    return suspendedSinceNanos.orElse(world.nowNanos()) - suspendedNanos;
   }
 
   public void crash() {
@@ -353,7 +365,9 @@ public final class SimulatedDatabase {
   private void sweep() {
     if (!MapSweep.listedIn(store).stream().allMatch(sweep -> isUp && sweepToEnd(sweep))) {
       world.after(
-          Math.max(SWEEP_DELAY_NANOS, Math.min(world.remainingIdleNanos(), MAX_SWEEP_DELAY_NANOS)),
+          Math.max(
+              world.conditions.thresholds().sweepDelayNanos(),
+              Math.min(world.remainingIdleNanos(), MAX_SWEEP_DELAY_NANOS)),
           this::sweep);
     }
   }
@@ -453,8 +467,12 @@ public final class SimulatedDatabase {
   public List<ExportedRecord> export(Predicate<RecordKey> filter) {
     return store.content().entrySet().stream()
         .filter(entry -> filter.test(entry.getKey()))
-        .map(entry -> new ExportedRecord(entry.getKey(), entry.getValue()))
+        .map(entry -> new ExportedRecord(entry.getKey(), asReceived(entry.getValue())))
         .toList();
+  }
+
+  private StoredRecord asReceived(StoredRecord record) {
+    return runsReference ? ReferenceDatabase.asReceived(record) : record;
   }
 
   /**

@@ -21,8 +21,8 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
 
   private final World world;
   private final SplittableRandom random;
-  private final SimulatedRepairBudget repairs = new SimulatedRepairBudget();
-  private final DirectRouting routing = new DirectRouting(repairs);
+  private final SimulatedRepairBudget repairs;
+  private final DirectRouting routing;
   private final SimulatedRoutes routes;
 
   /** On average, one operation in this many first fetches a node's view. */
@@ -39,6 +39,8 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
 
   SimulatedDirectCalls(World world, SplittableRandom random) {
     this.world = world;
+    this.repairs = new SimulatedRepairBudget(world);
+    this.routing = new DirectRouting(repairs);
     this.random = random;
     this.routes = new SimulatedRoutes(world, Optional.empty());
     this.operationsPerView = random.nextInt(3) == 0 ? 200 : 3;
@@ -109,7 +111,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
 
   private void sayHello(SimulatedNode node) {
     long sentNanos = world.nowNanos();
-    world.send(
+    world.network.call(
         Links.CLIENTS,
         node.slot,
         () -> {

@@ -93,7 +93,7 @@ final class SimulatedFullRepair {
     RepairRequest request = current.checkIn(this::isReachable, node.isClockWrong());
     RepairReply reply = ask(slot, request);
     world.operator(slot).nodes.forEach(each -> each.onCheckIn(reply));
-    node.setLease(CaughtUpLease.of(reply, current.neighbours(), world.nowNanos()));
+    node.setLease(CaughtUpLease.of(reply, current.neighbours(), node.database().monotonicNanos()));
     if (reply instanceof RepairReply.Status status) {
       current.onStatus(status, node.clock.unixSeconds());
     }
@@ -151,12 +151,12 @@ final class SimulatedFullRepair {
 
   private Optional<SimulatedNode> servingNode(int operator) {
     return world.operator(operator).nodes.stream()
-        .filter(each -> each.isUp() && each.mayUseDatabase())
+        .filter(each -> each.isUp() && each.mayUseDatabase() && !each.database().isSuspended())
         .findFirst();
   }
 
   private boolean isReachable(int other) {
-    return !world.network.isCut(slot, other) && servingNode(other).isPresent();
+    return world.network.canCall(slot, other) && servingNode(other).isPresent();
   }
 
   private RepairSession.Step finishStep(RepairSession session, RepairSession.Effect effect) {

@@ -27,7 +27,7 @@ public final class SimulatedGc {
     this.world = world;
     this.database = database;
     this.gc = new DatabaseGc(GcState.lastUsedAt(database.clock.unixSeconds()), 1);
-    this.startNanos = world.nowNanos();
+    this.startNanos = database.monotonicNanos();
   }
 
   void restart() {
@@ -75,18 +75,18 @@ public final class SimulatedGc {
 
   private void restartWith(GcState saved) {
     gc = new DatabaseGc(saved, gc.status().generation() + 1);
-    startNanos = world.nowNanos();
+    startNanos = database.monotonicNanos();
   }
 
   /** Brings the state up to date, which a real database does every second while it runs. */
   GcCutoff tick() {
-    if (!database.isUp()) {
+    if (!database.isUp() || database.isSuspended()) {
       return GcCutoff.NONE;
     }
     // Assume that clients write other records all the time, which confirms the clock.
     long newestWriteSeconds = world.clocks.unixSeconds();
     long now = database.clock.unixSeconds();
-    long uptimeSeconds = (world.nowNanos() - startNanos) / World.SECOND;
+    long uptimeSeconds = (database.monotonicNanos() - startNanos) / World.SECOND;
     GcCutoff cutoff = gc.tick(uptimeSeconds, now, newestWriteSeconds, database.health());
     gc.noteOrigin(database.origin(), now);
     return cutoff;

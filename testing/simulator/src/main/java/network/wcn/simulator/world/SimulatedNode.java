@@ -25,6 +25,7 @@ import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -53,7 +54,7 @@ public final class SimulatedNode {
   private final PeerClocks peerClocks = new PeerClocks();
   private final Optional<SimulatedMigrations> migrations;
   private SimulatedRoutes routes;
-  private SimulatedRepairBudget repairs = new SimulatedRepairBudget();
+  private SimulatedRepairBudget repairs;
   private SimulatedHints hints;
   private SimulatedDatabase database;
   private SimulatedAdmission admission;
@@ -89,10 +90,11 @@ public final class SimulatedNode {
     this.slot = slot;
     this.peer = SimulatedChain.peer(slot, nodeIndex);
     this.database = operator.database;
+    this.repairs = new SimulatedRepairBudget(world);
     this.hints = new SimulatedHints(world);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
     this.clock = world.clocks.newClock();
-    ClusterViewReader reader = world.chain.reader();
+    ClusterViewReader reader = world.chain.reader(world.isOldMachine(slot));
     this.view = reader.read(world.chain.view()).orElseThrow();
     this.succession = new ViewSuccession(reader, view);
     boolean hasSigningKey = nodeIndex == 0 || world.splitRandom().nextInt(4) == 0;
@@ -130,7 +132,7 @@ public final class SimulatedNode {
    */
   public void restartFrom(ContractView old) {
     crash();
-    ClusterViewReader reader = world.chain.reader();
+    ClusterViewReader reader = world.chain.reader(world.isOldMachine(slot));
     view = reader.read(old).orElseThrow();
     succession = new ViewSuccession(reader, view);
     isChainReachable = false;
@@ -218,7 +220,7 @@ public final class SimulatedNode {
     if (isUp) {
       isUp = false;
       lease = Optional.empty();
-      repairs = new SimulatedRepairBudget();
+      repairs = new SimulatedRepairBudget(world);
       hints = new SimulatedHints(world);
       routes.close();
       routes = new SimulatedRoutes(world, Optional.of(this));
@@ -433,6 +435,8 @@ public final class SimulatedNode {
             Optional<Refusal> refusal = refusal(request);
             if (refusal.isPresent()) {
               answer.accept(StorageResponse.of(refusal.get()));
+            } else if (world.isOldMachine(slot) && request.operation() instanceof Operation.OfKey) {
+              answer.accept(ReplicaMessages.NOT_UNDERSTOOD);
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
             } else if (database.isUp()) {
@@ -479,7 +483,7 @@ public final class SimulatedNode {
    */
   public void readLocally(Operation read, Consumer<StorageResponse> answer) {
     boolean isCaughtUp =
-        lease.filter(granted -> granted.isValid(view, world.nowNanos())).isPresent();
+        lease.filter(granted -> granted.isValid(view, database.monotonicNanos())).isPresent();
     NearestRead route =
         NearestRead.decide(
             view,
@@ -487,7 +491,7 @@ public final class SimulatedNode {
             OptionalInt.of(slot),
             isCaughtUp,
             other -> routes.operator(other).isReachable());
-    if (route == NearestRead.LOCAL) {
+    if (route == NearestRead.LOCAL && !database.isSuspended()) {
       run(read, Coordination.ofNearest(read, slot, context(read), view), answer);
     }
   }

@@ -148,7 +148,7 @@ final class SimulatedOwnershipChecks {
     SimulatedNode peerNode = candidates.get(rounds % candidates.size());
     HeartbeatRequest request =
         witness.request(operator, SimulatedChain.id(peerNode.slot), world.nowMillis());
-    world.send(
+    world.network.call(
         node.slot,
         peerNode.slot,
         () ->

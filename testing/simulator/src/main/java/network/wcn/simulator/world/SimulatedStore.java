@@ -8,12 +8,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
-import java.util.function.BinaryOperator;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -38,25 +37,19 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   /** The number of writes between a start and the usage scan, which finds the highest versions. */
   private static final int WRITES_BEFORE_SCAN = 4;
 
-  private static final StoredRecord A_VALUE =
-      StoredRecord.value(Bytes.empty(), Expiration.NEVER, new RecordVersion(1));
-  private static final StoredRecord A_TTL_CHANGE =
-      StoredRecord.bareExpiration(Expiration.NEVER, new RecordVersion(2));
-
   private record Write(RecordKey key, StoredRecord incoming) {}
 
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
   private final List<Write> unsynced = new ArrayList<>();
-  private final BinaryOperator<StoredRecord> merge;
+  private final BooleanSupplier runsReference;
   private final Runnable whenSweepIsListed;
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
   private int writesSinceStart;
 
-  /** Creates an empty store. The first argument of {@code merge} is the stored record. */
-  SimulatedStore(BinaryOperator<StoredRecord> merge, Runnable whenSweepIsListed) {
+  SimulatedStore(BooleanSupplier runsReference, Runnable whenSweepIsListed) {
     this.whenSweepIsListed = whenSweepIsListed;
-    this.merge = merge;
+    this.runsReference = runsReference;
   }
 
   /** Queues a merge for the next sync. */
@@ -87,17 +80,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
             batch.size(),
             i -> ShardId.of(batch.get(i).key.key()),
             i -> batch.get(i).incoming.header());
-    if (hasEnginesMergeRule()) {
-      mergeAsEngine(batch, newest);
-    } else {
+    if (runsReference.getAsBoolean()) {
       batch.forEach(this::mergeAsReference);
+    } else {
+      mergeAsEngine(batch, newest);
     }
     sweeps.forEach(_ -> whenSweepIsListed.run());
-  }
-
-  /** Tells the two rules apart: only the reference lets a TTL change raise the value's version. */
-  private boolean hasEnginesMergeRule() {
-    return merge.apply(A_VALUE, A_TTL_CHANGE).equals(A_VALUE.merge(A_TTL_CHANGE));
   }
 
   private void mergeAsEngine(List<Write> batch, BitSet newest) {
@@ -115,7 +103,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   private void mergeAsReference(Write write) {
     Optional<StoredRecord> merged =
-        read(write.key).map(stored -> merge.apply(stored, write.incoming));
+        read(write.key).map(stored -> ReferenceDatabase.merge(stored, write.incoming));
     put(write.key, Optional.of(merged.orElse(write.incoming)));
   }
 

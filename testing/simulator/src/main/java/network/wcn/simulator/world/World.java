@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.repair.CatchUp;
+import network.wcn.simulator.run.Conditions;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationSettings;
 
 /** The simulated network of one run: its processes, links, clocks and contract. */
@@ -22,6 +23,7 @@ public final class World {
 
   public final SimulationSettings settings;
   public final Kind kind;
+  public final Conditions conditions;
   private final SplittableRandom random;
   public final EventQueue queue = new EventQueue();
   public final Clocks clocks;
@@ -54,6 +56,9 @@ public final class World {
    */
   private final SplittableRandom routeRandom;
 
+  /** For what {@link #conditions} add, so that a seed gives the same network without them. */
+  private final SplittableRandom conditionRandom;
+
   /** How many operations clients have completed without a coordinator. */
   public long directAnswers;
 
@@ -67,7 +72,7 @@ public final class World {
   private long idleUntilNanos;
   private boolean readsAskAll;
   private long lastWakeNanos;
-  private Optional<Consumer<String>> log = Optional.empty();
+  private int stepCount;
 
   /** The kinds of simulation, each of which configures its networks differently. */
   public enum Kind {
@@ -92,6 +97,12 @@ public final class World {
   }
 
   public World(long seed, SimulationSettings settings, Kind kind) {
+    this(seed, settings, kind, Conditions.NONE);
+  }
+
+  public World(long seed, SimulationSettings settings, Kind kind, Conditions conditions) {
+    this.conditions = conditions;
+    this.conditionRandom = new SplittableRandom(Long.reverse(seed) + 1);
     this.settings = settings;
     this.kind = kind;
     this.random = new SplittableRandom(seed);
@@ -109,12 +120,12 @@ public final class World {
               settings.operators() < Keyspace.MIN_OPERATORS
                   ? drawn.withOurReplicas(
                       Optional.of(Geography.draw(random.split(), settings.operators())))
-                  : drawn;
+                  : conditions.runsCommands() ? drawn.withOurReplicas(drawn.geography()) : drawn;
           case MIXED -> drawn.withMostlyReferenceReplicas(random.split(), settings.operators());
           case KEYS ->
               drawn.withOurReplicas(
-                  settings.operators() == 1
-                      ? Optional.of(Geography.draw(random.split(), 1))
+                  settings.operators() < Keyspace.MIN_OPERATORS
+                      ? Optional.of(Geography.draw(random.split(), settings.operators()))
                       : drawn.geography());
           case WITH_LIAR -> drawn.withOurReplicas(Optional.empty());
           case WITH_CLOCK_JUMPS ->
@@ -132,14 +143,21 @@ public final class World {
     this.maxTtl = limitsTtl ? TimeToLive.MAX : TimeToLive.UNLIMITED;
     this.endsWithMistake =
         Math.floorMod(seed, 100) < settings.mistakePercent() && !scenario.isMixed();
-    this.clocks = new Clocks(queue, random.split());
+    this.clocks =
+        new Clocks(
+            queue,
+            random.split(),
+            !conditions.runsCommands() || conditions.has(Hazard.SERVER_CLOCK_SKEW));
     this.network = new Links(queue, random.split(), settings);
     this.chain = new SimulatedChain(this, random.split());
     for (int slot = 0; slot < settings.operators(); slot++) {
       operators.add(new SimulatedOperator(this, slot));
     }
     nodes().forEach(SimulatedNode::sampleClocks);
-    if (kind == Kind.WITH_ABSENCES || kind.isSerial() || seed % 2 != 0) {
+    if (kind == Kind.WITH_ABSENCES
+        || kind.isSerial()
+        || conditions.runsCommands()
+        || seed % 2 != 0) {
       for (int slot = 0; slot < settings.operators(); slot++) {
         repairs.add(new SimulatedFullRepair(this, slot));
       }
@@ -177,12 +195,23 @@ public final class World {
         : pauseNanos;
   }
 
-  public void traceTo(Consumer<String> lines) {
-    log = Optional.of(lines);
+  /** Describes an event, if somebody is listening. */
+  public void trace(Supplier<String> event) {
+    if (!conditions.log().equals(Conditions.Log.NONE)) {
+      conditions.log().lines().accept(clocks.unixNanos() / MILLI + " " + event.get());
+    }
   }
 
-  public void trace(Supplier<String> event) {
-    log.ifPresent(lines -> lines.accept(clocks.unixSeconds() + " " + event.get()));
+  /** Numbers a command or a fault, and returns false if shrinking has removed it. */
+  public boolean takesStep() {
+    int step = stepCount++;
+    conditions.log().steps().accept(step);
+    return !conditions.skippedSteps().contains(step);
+  }
+
+  /** Returns whether an operator runs the release before the finalized one. */
+  boolean isOldMachine(int slot) {
+    return conditions.has(Hazard.OLD_MACHINE) && slot == 1;
   }
 
   /** Advances the virtual time by {@code nanos}, and runs all events that are due. */
@@ -200,6 +229,10 @@ public final class World {
 
   public SplittableRandom splitRandom() {
     return random.split();
+  }
+
+  public SplittableRandom splitConditionRandom() {
+    return conditionRandom.split();
   }
 
   public SplittableRandom splitRouteRandom() {

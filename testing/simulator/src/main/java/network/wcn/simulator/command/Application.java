@@ -1,0 +1,212 @@
+package network.wcn.simulator.command;
+
+import java.lang.reflect.Constructor;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import network.wcn.client.Records;
+import network.wcn.client.internal.Failures;
+import network.wcn.client.internal.operation.NamespaceOperations;
+import network.wcn.client.internal.operation.OperationRunner;
+import network.wcn.client.internal.operation.UpdateQueues;
+import network.wcn.client.internal.time.NetworkTime;
+import network.wcn.client.internal.time.WriteClock;
+import network.wcn.domain.client.ClientResult;
+import network.wcn.domain.draft.DraftLimits;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.simulator.run.Thresholds;
+import network.wcn.simulator.world.Clocks;
+import network.wcn.simulator.world.SimulatedClient;
+import network.wcn.simulator.world.World;
+
+/**
+ * One process with the shipped Java client, such as a gateway. Only the client's connections and
+ * its samples of the nodes' time are simulated.
+ */
+final class Application implements NetworkTime {
+  private static final int MAX_WAITING_UPDATES = 1_000;
+
+  /** How often a busy client asks the nodes whether the release has been finalized. */
+  private static final long REFRESH_NANOS = 60 * World.SECOND;
+
+  /** Real clients do not correct a smaller error, and take their time for that of the nodes. */
+  private static final long TOLERATED_ERROR_NANOS = World.SECOND / 2;
+
+  final String name;
+  private final World world;
+  private final SimulatedThreads threads;
+  private final Clocks.Clock clock;
+  private final long clockErrorNanos;
+  private final SimulatedClient connections;
+  private final WriteClock writeClock;
+  private final UpdateQueues updates;
+  private boolean hasAtomicKeys;
+  private long nextRefreshNanos;
+
+  Application(
+      String name,
+      World world,
+      SimulatedThreads threads,
+      long clockErrorNanos,
+      SplittableRandom random) {
+    this.name = name;
+    this.world = world;
+    this.threads = threads;
+    this.clockErrorNanos = clockErrorNanos;
+    this.clock = world.clocks.newClockAhead(clockErrorNanos);
+    this.connections = new SimulatedClient(world, clock);
+    this.hasAtomicKeys = world.chain.isFinalized();
+    this.nextRefreshNanos = random.nextLong(REFRESH_NANOS);
+    this.writeClock = new WriteClock(this, random);
+    Thresholds thresholds = world.conditions.thresholds();
+    this.updates =
+        new UpdateQueues(
+            MAX_WAITING_UPDATES,
+            SimulatedClient.POLICY.operationTimeout(),
+            thresholds.cacheSlots(),
+            new DraftLimits(thresholds.rewrittenFields(), thresholds.stepFields()),
+            world::nowNanos,
+            this::onTimeout,
+            random);
+  }
+
+  private void onTimeout(CompletableFuture<?> future, Duration timeout, Runnable action) {
+    world.after(
+        timeout.toNanos(),
+        () -> {
+          if (!future.isDone()) {
+            threads.start(action);
+          }
+        });
+  }
+
+  /**
+   * Opens a namespace of the network.
+   *
+   * @param onReading is told each time from which a command's TTLs may count, in Unix milliseconds
+   */
+  Gateway open(Namespace namespace, boolean hasLinearizableStrings, LongConsumer onReading) {
+    return open(namespace, hasLinearizableStrings, onReading, this::send);
+  }
+
+  /** Like the other overload, but {@code network} answers the operations. */
+  Gateway open(
+      Namespace namespace,
+      boolean hasLinearizableStrings,
+      LongConsumer onReading,
+      Function<Operation, CompletableFuture<Answer>> network) {
+    Function<Operation, CompletableFuture<Answer>> observed =
+        operation -> {
+          if (operation instanceof Operation.UpdateKey update) {
+            onReading.accept(update.condition().unixMillis());
+          }
+          return network
+              .apply(operation)
+              .thenApply(answer -> {
+                if (answer instanceof Answer.Snapshot(var snapshot)) {
+                  onReading.accept(snapshot.unixMillis());
+                }
+                return answer;
+              });
+        };
+    OperationRunner runner =
+        new OperationRunner(
+            observed,
+            world.conditions.thresholds().callsInFlight(),
+            Optional.of(updates),
+            /* takesBatches= */ false);
+    return new Gateway(
+        recordsOf(
+            new NamespaceOperations(
+                runner, writeClock, namespace, Optional.empty(), Optional.empty())),
+        () -> {
+          onReading.accept(unixMillis());
+          return unixMillis();
+        },
+        hasLinearizableStrings);
+  }
+
+  /** The constructor is not public, because it must not become part of the released API. */
+  private static Records recordsOf(NamespaceOperations operations) {
+    try {
+      Constructor<Records> constructor =
+          Records.class.getDeclaredConstructor(NamespaceOperations.class);
+      constructor.setAccessible(true);
+      return constructor.newInstance(operations);
+    } catch (ReflectiveOperationException e) {
+      throw new LinkageError("the client's Records cannot be created", e);
+    }
+  }
+
+  private CompletableFuture<Answer> send(Operation operation) {
+    CompletableFuture<Answer> outcome = new CompletableFuture<>();
+    connections.runWithOutcome(
+        operation,
+        (result, hasUnknownOutcome) ->
+            threads.start(() -> {
+              switch (result) {
+                case ClientResult.Answered(Answer answer) -> {
+                  writeClock.observe(operation, answer);
+                  outcome.complete(answer);
+                }
+                case ClientResult.GivenUp(var last, int attempts) ->
+                    outcome.completeExceptionally(
+                        operation.isConditional() && hasUnknownOutcome
+                            ? Failures.unknownOutcome(last, attempts)
+                            : Failures.of(last, attempts));
+              }
+            }));
+    return outcome;
+  }
+
+  long unixMillis() {
+    return clock.unixMicros() / 1_000;
+  }
+
+  /** Learns at once whether the release has been finalized. */
+  void refresh() {
+    hasAtomicKeys = world.chain.isFinalized();
+  }
+
+  boolean knowsOfAtomicKeys() {
+    return hasAtomicKeys;
+  }
+
+  /** As in the real client, a use starts a refresh that is due, and gets the old answer. */
+  @Override
+  public boolean hasAtomicKeys() {
+    if (!hasAtomicKeys && world.nowNanos() >= nextRefreshNanos) {
+      nextRefreshNanos = world.nowNanos() + REFRESH_NANOS;
+      world.after(10 * World.MILLI, this::refresh);
+    }
+    return hasAtomicKeys;
+  }
+
+  @Override
+  public long unixMicros() {
+    return clock.unixMicros();
+  }
+
+  @Override
+  public long unixMicrosForWrite() {
+    return clock.unixMicros();
+  }
+
+  @Override
+  public boolean agreesWithNodes() {
+    return Math.abs(clockErrorNanos) < TOLERATED_ERROR_NANOS;
+  }
+
+  @Override
+  public void requestResync() {}
+
+  @Override
+  public Duration maxTtl() {
+    return world.maxTtl;
+  }
+}

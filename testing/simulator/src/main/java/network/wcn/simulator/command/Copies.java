@@ -1,0 +1,108 @@
+package network.wcn.simulator.command;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.paxos.KeyReads;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.transfer.BackupCopy;
+import network.wcn.simulator.world.SimulatedDatabase;
+import network.wcn.simulator.world.SimulatedKeys;
+import network.wcn.simulator.world.SimulatedStore;
+import network.wcn.simulator.world.World;
+
+/** Answers reads from one copy of the data, without the other replicas and without repairing it. */
+final class Copies {
+  private Copies() {}
+
+  /** Returns each replica of the tested keys, and a restored network backup, by their names. */
+  static Map<String, Function<Operation, CompletableFuture<Answer>>> of(World world) {
+    Map<String, Function<Operation, CompletableFuture<Answer>>> copies = new LinkedHashMap<>();
+    ClusterView view = world.chain.reader().read(world.chain.view()).orElseThrow();
+    ShardId shard = ShardId.of(Gateway.KEY);
+    ShardId ofNote = ShardId.of(Gateway.NOTE_KEY);
+    for (int slot : view.primary().replicas(shard).slots()) {
+      // An older hash keeps its TTL in a note, whose shard may have other replicas.
+      int noteSlot = view.primary().replicas(ofNote).slots().getFirst();
+      copies.put(
+          "operator " + slot + " alone",
+          operation ->
+              answer(
+                  world,
+                  world.operator(operation.key().equals(Gateway.KEY) ? slot : noteSlot)
+                      .database
+                      .store,
+                  operation));
+    }
+    SimulatedStore restored = backUpAndRestore(world, view);
+    copies.put("a restored backup", operation -> answer(world, restored, operation));
+    return copies;
+  }
+
+  private static SimulatedStore backUpAndRestore(World world, ClusterView view) {
+    Keyspace keyspace = view.primary();
+    BackupCopy backup =
+        BackupCopy.of(
+                keyspace,
+                SimulatedKeys.scope(world.settings),
+                Set.of(),
+                (slot, shard) ->
+                    world.operator(slot).database.gc.status().vouchedSeconds(view, shard),
+                world.clocks.unixSeconds())
+            .orElseThrow();
+    SimulatedDatabase restored = new SimulatedDatabase(world, /* runsReference= */ false);
+    for (Map.Entry<Integer, ShardSet> source : backup.sources().entrySet()) {
+      List<SimulatedDatabase.ExportedRecord> records =
+          world
+              .operator(source.getKey())
+              .database
+              .export(key -> source.getValue().contains(ShardId.of(key.key())));
+      restored.loadIgnoringSpace(
+          records.stream()
+              .filter(each -> backup.shouldStore(source.getKey(), each.key(), each.record()))
+              .toList());
+    }
+    return restored.store;
+  }
+
+  private static CompletableFuture<Answer> answer(
+      World world, SimulatedStore store, Operation operation) {
+    long nowMillis = world.clocks.unixNanos() / World.MILLI;
+    long nowSeconds = world.clocks.unixSeconds();
+    StorageReads reads =
+        new StorageReads(
+            store, PageLimits.DEFAULT, () -> MissingShards.NONE, /* isOverdue= */ () -> false);
+    StorageResponse response =
+        switch (operation) {
+          case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowMillis);
+          case Operation.ReadKey(var selection) ->
+              KeyReads.answer(
+                  new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, nowSeconds),
+                  reads,
+                  nowMillis);
+          default ->
+              throw new IllegalArgumentException("a copy can only be read, got " + operation);
+        };
+    StorageResponse.Succeeded succeeded = (StorageResponse.Succeeded) response;
+    return CompletableFuture.completedFuture(
+        succeeded.metadata().orElse(null) instanceof ReplicaMetadata.OfKey ofKey
+            ? new Answer.Snapshot(ofKey.view().snapshot(nowSeconds).at(nowMillis))
+            : succeeded.answer());
+  }
+}

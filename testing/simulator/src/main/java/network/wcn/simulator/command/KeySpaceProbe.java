@@ -1,0 +1,53 @@
+package network.wcn.simulator.command;
+
+import java.util.List;
+import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.gateway.resp.Reply;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.run.SimulationException;
+import network.wcn.simulator.world.SimulatedChain;
+import network.wcn.simulator.world.World;
+
+/**
+ * Hands an empty namespace over to a key space, and keeps writing to it. Nobody would read a write
+ * that the parent network acknowledges afterwards.
+ */
+final class KeySpaceProbe {
+  private final World world;
+
+  /** When the registration takes the namespace for empty. */
+  private long handedOverNanos = Long.MAX_VALUE;
+
+  KeySpaceProbe(World world) {
+    this.world = world;
+  }
+
+  /** Registers the namespace if that is due, and returns whether it has been handed over. */
+  boolean advance() {
+    if (world.conditions.has(Hazard.KEY_SPACES)
+        && world.chain.isFinalized()
+        && handedOverNanos == Long.MAX_VALUE) {
+      world.trace(() -> "a namespace is registered in a key space");
+      world.chain.registerKeySpace();
+      handedOverNanos =
+          world.nowNanos()
+              + KeySpaceRegistry.timeToStopWrites(world.nodes().getFirst().view().settings())
+                  .toNanos();
+    }
+    return world.nowNanos() > handedOverNanos;
+  }
+
+  /** Blocks. */
+  void write(Application application) {
+    Reply reply =
+        application
+            .open(SimulatedChain.OF_KEY_SPACE, /* hasLinearizableStrings= */ false, _ -> {})
+            .connect()
+            .send(List.of("SET", Generator.KEY, "value"));
+    SimulationException.require(
+        reply instanceof Reply.Failure,
+        Guarantee.KEY_SPACES_ARE_FENCED,
+        "a SET through " + application.name + " is acknowledged");
+  }
+}

@@ -1,0 +1,259 @@
+package network.wcn.simulator.command;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.SimulationException;
+import network.wcn.simulator.spec.Call;
+import network.wcn.simulator.spec.HistoryCheck;
+import network.wcn.simulator.world.World;
+
+/**
+ * One key, alone in its namespace, and the history of the steps on it.
+ *
+ * <p>Where the manual guarantees less than the model, this class keeps steps apart, or <em>retires
+ * </em> the key: its history is checked up to that point, and it is not used again.
+ */
+final class TestedKey {
+  /** These two limits keep the check fast. */
+  private static final int MAX_RUNNING = 3;
+
+  private static final int MAX_UNKNOWN = 4;
+
+  /** An update with an unknown outcome stays atomic only if its key is used within the hour. */
+  private static final long MAX_UNKNOWN_NANOS = 1_800 * World.SECOND;
+
+  /** How long after a client has given up a coordinator may still decide its update. */
+  private static final long LATE_DECISION_MILLIS = 15_000;
+
+  /** Plain reads count in seconds for large maps, and for the reference. */
+  private static final long PLAIN_EXPIRY_MILLIS = 1_000;
+
+  final String name;
+  final Namespace namespace;
+  final KeyUse use;
+  private final World world;
+  private final Map<Application, Gateway> gateways = new HashMap<>();
+  private final List<Long> clockReadings = new ArrayList<>();
+  private final List<Attempt> history = new ArrayList<>();
+  private final List<Attempt> unknown = new ArrayList<>();
+
+  /** An upper bound on the versions that each application has written, in Unix milliseconds. */
+  private final Map<Application, Long> versionBounds = new HashMap<>();
+
+  private int position;
+  private int running;
+  private boolean isPlainWriteRunning;
+  private boolean isRetired;
+
+  /** A step that has begun. */
+  private final class Attempt {
+    final Application application;
+    final Step step;
+    final Guarantee guarantee;
+    final int begin = position++;
+    final long beginNanos = world.nowNanos();
+    final int firstReading = clockReadings.size();
+    final long earliestMillis;
+    Optional<List<String>> replies = Optional.empty();
+    List<Long> readings = List.of();
+    int end = Integer.MAX_VALUE;
+    int failedAt;
+    long latestMillis;
+
+    Attempt(Application application, Step step, Guarantee guarantee) {
+      this.application = application;
+      this.step = step;
+      this.guarantee = guarantee;
+      this.earliestMillis =
+          isAtomic()
+              ? unixMillis() - skewMillis()
+              : Math.min(unixMillis() - skewMillis(), application.unixMillis())
+                  - PLAIN_EXPIRY_MILLIS;
+    }
+
+    boolean isAtomic() {
+      return step.kind() == Step.Kind.ATOMIC_READ || step.kind() == Step.Kind.ATOMIC_WRITE;
+    }
+
+    void stopClock(long extraMillis) {
+      latestMillis =
+          Math.max(unixMillis() + skewMillis(), isAtomic() ? 0 : application.unixMillis())
+              + extraMillis;
+      readings = clockReadings.stream().skip(firstReading).distinct().toList();
+    }
+
+    Call call() {
+      return new Call(
+          step.commands(),
+          replies,
+          step.kind().order,
+          begin,
+          end,
+          earliestMillis,
+          latestMillis,
+          readings.isEmpty() ? List.of(earliestMillis) : readings);
+    }
+  }
+
+  TestedKey(World world, Namespace namespace, KeyUse use) {
+    this.world = world;
+    this.name = "key " + namespace.index();
+    this.namespace = namespace;
+    this.use = use;
+  }
+
+  Gateway gatewayOf(Application application) {
+    return gateways.computeIfAbsent(
+        application,
+        _ -> application.open(namespace, use.hasLinearizableStrings(), clockReadings::add));
+  }
+
+  /** Returns a gateway whose operations {@code copy} answers instead of the network. */
+  Gateway gatewayOn(Application application, Function<Operation, CompletableFuture<Answer>> copy) {
+    return application.open(namespace, use.hasLinearizableStrings(), clockReadings::add, copy);
+  }
+
+  boolean isUsed() {
+    return !history.isEmpty();
+  }
+
+  boolean isRetired() {
+    isRetired |=
+        unknown.size() > MAX_UNKNOWN
+            || unknown.stream()
+                .anyMatch(open -> world.nowNanos() - open.beginNanos > MAX_UNKNOWN_NANOS);
+    return isRetired;
+  }
+
+  void retire() {
+    isRetired = true;
+  }
+
+  /**
+   * Returns whether a step may begin now. A plain write runs alone, and only if its writer's clock
+   * is past the versions of all other writers.
+   */
+  boolean mayBegin(Application application, Step step) {
+    if (isRetired() || isPlainWriteRunning || running >= MAX_RUNNING) {
+      return false;
+    }
+    return step.kind() != Step.Kind.PLAIN_WRITE
+        || (running == 0
+            && unknown.isEmpty()
+            && versionBounds.entrySet().stream()
+                .filter(bound -> bound.getKey() != application || world.clocks.wereSetBack())
+                .allMatch(bound -> bound.getValue() < application.unixMillis()));
+  }
+
+  /**
+   * Runs a step, and returns whether it was answered. Blocks.
+   *
+   * @param guarantee what is broken if the model cannot explain the reply
+   */
+  boolean run(Application application, Gateway gateway, Step step, Guarantee guarantee) {
+    Attempt attempt = new Attempt(application, step, guarantee);
+    running++;
+    isPlainWriteRunning = step.kind() == Step.Kind.PLAIN_WRITE;
+    try {
+      onAnswered(attempt, step.action().apply(gateway));
+      return true;
+    } catch (StepFailedException failure) {
+      onFailed(attempt, failure);
+      return false;
+    } catch (RuntimeException bug) {
+      throw new SimulationException(guarantee, name + ": " + step + " throws " + bug, bug);
+    } finally {
+      running--;
+      isPlainWriteRunning = false;
+    }
+  }
+
+  private void onAnswered(Attempt attempt, List<String> replies) {
+    trace(attempt, replies.toString());
+    attempt.stopClock(0);
+    noteVersions(attempt);
+    if (isRetired) {
+      // Faults may have undone writes by now. Calls that ended earlier may have seen this one.
+      if (attempt.step.kind().writes()) {
+        history.add(attempt);
+      }
+      return;
+    }
+    attempt.replies = Optional.of(replies);
+    attempt.end = position++;
+    history.add(attempt);
+    // The client settles its earlier updates before it uses the key again.
+    for (Attempt open : List.copyOf(unknown)) {
+      if (attempt.step.kind() == Step.Kind.ATOMIC_WRITE
+          && open.application == attempt.application
+          && open.failedAt < attempt.begin) {
+        open.end = position++;
+        unknown.remove(open);
+      }
+    }
+  }
+
+  private void onFailed(Attempt attempt, StepFailedException failure) {
+    trace(attempt, String.valueOf(failure.getMessage()));
+    attempt.stopClock(LATE_DECISION_MILLIS);
+    if (attempt.step.kind() == Step.Kind.PLAIN_WRITE) {
+      retire();
+    } else if (attempt.step.kind().writes() && failure.isUnknownOutcome()) {
+      attempt.failedAt = position++;
+      noteVersions(attempt);
+      history.add(attempt);
+      unknown.add(attempt);
+    }
+  }
+
+  private void noteVersions(Attempt attempt) {
+    if (attempt.step.kind().writes()) {
+      long bound = Math.max(attempt.latestMillis, attempt.application.unixMillis()) + 1;
+      versionBounds.merge(attempt.application, bound, Math::max);
+    }
+  }
+
+  private void trace(Attempt attempt, String result) {
+    long tookMillis = (world.nowNanos() - attempt.beginNanos) / World.MILLI;
+    world.trace(() ->
+        "%s, %s: %s -> %s after %d ms"
+            .formatted(name, attempt.application.name, attempt.step, result, tookMillis));
+  }
+
+  /** Throws a {@link SimulationException} if the model cannot explain the history. */
+  void check() {
+    List<Call> calls = history.stream().map(Attempt::call).toList();
+    HistoryCheck.of(calls, 2 * skewMillis())
+        .ifPresent(violation -> {
+          Attempt wrong = history.get(violation.callIndex());
+          throw new SimulationException(
+              wrong.guarantee,
+              "%s: %s returned %s, but the key was %s"
+                  .formatted(
+                      name,
+                      wrong.step,
+                      wrong.replies.orElseThrow(),
+                      String.join(
+                          " or ",
+                          violation.states().stream().limit(4).map(Object::toString).toList())));
+        });
+  }
+
+  private long unixMillis() {
+    return world.clocks.unixNanos() / World.MILLI;
+  }
+
+  /** Returns how far a server's clock can be from the true time. */
+  private long skewMillis() {
+    return world.clocks.maxSkewNanos() / 2 / World.MILLI;
+  }
+}

@@ -1,0 +1,39 @@
+package network.wcn.simulator.run;
+
+/**
+ * A circumstance that a run has or lacks, whatever its schedule. Each run draws a few, because a
+ * run with all of them would rarely get far with any (swarm testing).
+ */
+public enum Hazard {
+  /** Maps of a few fields count as large, so that deletes and TTL changes are range writes. */
+  RANGE_WRITES(/* isKnownToFail= */ true),
+  /** The clocks of some gateways are wrong by seconds or minutes. */
+  WRONG_CLIENT_CLOCKS(/* isKnownToFail= */ true),
+  /** The servers' clocks differ by a fraction of a second, as in all runs without commands. */
+  SERVER_CLOCK_SKEW(/* isKnownToFail= */ true),
+  /** The release is finalized during the run, and the gateways go on using the older hashes. */
+  OLDER_HASHES(/* isKnownToFail= */ false),
+  /** The release is finalized during the run, and each gateway learns of that in its own time. */
+  LATE_GATEWAYS(/* isKnownToFail= */ true),
+  /** One machine runs the release before the finalized one. */
+  OLD_MACHINE(/* isKnownToFail= */ true),
+  /** A namespace is handed over to a key space. */
+  KEY_SPACES(/* isKnownToFail= */ false),
+  /** A machine can call the others, but nobody can call it. */
+  ONE_WAY_PARTITIONS(/* isKnownToFail= */ true),
+  /** A machine is suspended, and its monotonic clock stands still. */
+  SUSPENDED_MACHINES(/* isKnownToFail= */ true),
+  /** Clients change the TTLs of records that replicas of the reference hold. */
+  TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ true);
+
+  private final boolean isKnownToFail;
+
+  Hazard(boolean isKnownToFail) {
+    this.isKnownToFail = isKnownToFail;
+  }
+
+  /** Returns whether the product breaks a guarantee under this hazard, as the README lists. */
+  public boolean isKnownToFail() {
+    return isKnownToFail;
+  }
+}

@@ -1,0 +1,44 @@
+package network.wcn.simulator.run;
+
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The sizes at which the product changes its behaviour. A run draws small ones, so that a map of a
+ * few fields crosses them.
+ *
+ * @param rewrittenFields the largest map that is deleted, or gets a TTL, field by field
+ * @param stepFields the largest map that one atomic step can read
+ * @param pageEntries the most fields that a database returns in one call
+ * @param callsInFlight how many parts of a batch a client sends at once
+ * @param cacheSlots how many keys a client remembers for guessing
+ * @param sweepDelayNanos how long a database waits before it stores a range write in the fields
+ */
+public record Thresholds(
+    int rewrittenFields,
+    int stepFields,
+    int pageEntries,
+    int callsInFlight,
+    int cacheSlots,
+    long sweepDelayNanos) {
+  /** The values of the product, except that the pages hold only four fields. */
+  public static final Thresholds DEFAULT =
+      new Thresholds(128, 1_024, 4, 1_024, 4_096, TimeUnit.SECONDS.toNanos(10));
+
+  /** Draws each threshold. No map gets a range write unless {@code hasRangeWrites}. */
+  public static Thresholds draw(SplittableRandom random, boolean hasRangeWrites) {
+    int smallMap = oneOf(random, 1, 2, 3);
+    int smallStep = oneOf(random, 4, 6, DEFAULT.stepFields);
+    return new Thresholds(
+        hasRangeWrites ? smallMap : DEFAULT.rewrittenFields,
+        smallStep,
+        oneOf(random, 2, 4, 1_000),
+        oneOf(random, 1, 2, DEFAULT.callsInFlight),
+        oneOf(random, 1, 2, DEFAULT.cacheSlots),
+        TimeUnit.SECONDS.toNanos(oneOf(random, 1, 10, 600)));
+  }
+
+  private static int oneOf(SplittableRandom random, int... choices) {
+    return choices[random.nextInt(choices.length)];
+  }
+}

@@ -1,0 +1,73 @@
+package network.wcn.simulator;
+
+import static network.wcn.simulator.run.Guarantee.COMMANDS_MATCH_THE_MODEL;
+import static network.wcn.simulator.run.Guarantee.KEY_SPACES_ARE_FENCED;
+import static network.wcn.simulator.run.Guarantee.STATUS_IS_TRUE;
+import static network.wcn.simulator.run.Guarantee.WRITES_ARE_DURABLE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import network.wcn.simulator.Plan.Schedule;
+import network.wcn.simulator.Plan.Workload;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.run.SimulationException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/**
+ * Expects the failures that the README lists. Once a hazard breaks nothing any more, remove its
+ * line here and its mark in {@link Hazard}, so that {@link PlanTest} runs it.
+ */
+class KnownFailuresTest {
+  private static final int MAX_SEEDS = 500;
+
+  /** The search begins at {@code seed}, which a change to the simulator may outdate. */
+  record Known(
+      long seed, Schedule schedule, Workload workload, Guarantee broken, Set<Hazard> hazards) {
+    boolean isFoundBy(long seed) {
+      try {
+        var _ = new Plan(seed, schedule, workload, hazards, Set.of()).run();
+        return false;
+      } catch (SimulationException e) {
+        return e.guarantee() == broken;
+      }
+    }
+  }
+
+  static final List<Known> KNOWN =
+      List.of(
+          ofCommands(337, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
+          ofCommands(320, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
+          ofCommands(356, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW, Hazard.OLDER_HASHES),
+          ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
+          ofCommands(201, KEY_SPACES_ARE_FENCED, Hazard.OLD_MACHINE, Hazard.KEY_SPACES),
+          ofPlain(203, Schedule.COMBINED, STATUS_IS_TRUE, Hazard.ONE_WAY_PARTITIONS),
+          ofPlain(255, Schedule.COMBINED, STATUS_IS_TRUE, Hazard.SUSPENDED_MACHINES),
+          ofPlain(243, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
+
+  private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {
+    return new Known(seed, Schedule.RANDOM, Workload.COMMANDS, broken, Set.of(hazards));
+  }
+
+  private static Known ofPlain(long seed, Schedule schedule, Guarantee broken, Hazard hazard) {
+    return new Known(seed, schedule, Workload.PLAIN, broken, Set.of(hazard));
+  }
+
+  @ParameterizedTest
+  @FieldSource("KNOWN")
+  void aKnownFailureIsStillFound(Known known) {
+    assertThat(LongStream.range(known.seed, known.seed + MAX_SEEDS).anyMatch(known::isFoundBy))
+        .isTrue();
+  }
+
+  @Test
+  void aHazardIsLeftOutOnlyForAKnownFailure() {
+    assertThat(Stream.of(Hazard.values()).filter(Hazard::isKnownToFail))
+        .isSubsetOf(KNOWN.stream().flatMap(known -> known.hazards.stream()).toList());
+  }
+}
