@@ -53,7 +53,7 @@ public final class PackedServers {
             command.addAll(
                 1,
                 List.of(
-                    "-XX:+UseCompactObjectHeaders",
+                    "@" + ProjectDirectory.serverOptions(), // The archive was made with these.
                     "-XX:SharedArchiveFile=" + archive,
                     "-Xlog:disable")));
   }

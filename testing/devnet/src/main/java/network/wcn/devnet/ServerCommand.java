@@ -76,7 +76,7 @@ final class ServerCommand {
           case DATABASE, NODE, ORACLE, RELAY, GATEWAY ->
               jvmFlags(memory.heapMiB(), memory.directMiB());
         });
-    command.addAll(classArchive(name));
+    command.addAll(classArchive());
     Optional.ofNullable(System.getenv("JAVA_OPTS"))
         .filter(options -> !options.isBlank())
         .ifPresent(options -> command.addAll(List.of(options.strip().split("\\s+"))));
@@ -97,33 +97,13 @@ final class ServerCommand {
 
   /**
    * Returns the flags for a class-data sharing (CDS) archive, which makes starts faster. {@code
-   * ./wcn} makes it at each build. If that archive cannot be used, as in an IDE, the first server
-   * of each kind writes its own archive when it exits.
+   * ./wcn} makes it at each build. If it is missing or does not fit, as in an IDE, Java starts
+   * without it.
    */
-  private List<String> classArchive(ServerName name) {
-    if (classes.archive().isPresent()) {
-      return List.of("-XX:SharedArchiveFile=" + classes.archive().get(), "-Xlog:disable");
-    }
-    String kind =
-        switch (name.role()) {
-          case CHAIN, VOTER, WAN -> "chain";
-          case DATABASE -> "db";
-          case NODE, ORACLE, RELAY, GATEWAY -> "node";
-        };
-    List<String> flags = new ArrayList<>();
-    flags.add("-XX:SharedArchiveFile=" + ProjectDirectory.buildDirectory().resolve(kind + ".jsa"));
-    flags.addAll(List.of("-Xshare:auto", "-Xlog:disable"));
-    boolean writesArchive =
-        name.operator() <= 1
-            && name.index() <= 1
-            && !name.isOracle()
-            && name.role() != ServerName.Role.RELAY
-            && !name.equals(ServerName.GATEWAY)
-            && !name.equals(ServerName.WAN);
-    if (writesArchive) {
-      flags.add("-XX:+AutoCreateSharedArchive");
-    }
-    return flags;
+  private List<String> classArchive() {
+    Path archive =
+        classes.archive().orElseGet(() -> ProjectDirectory.buildDirectory().resolve("classes.jsa"));
+    return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:disable");
   }
 
   private List<String> jvmFlags(int heapMib, long directMib) {
@@ -136,6 +116,7 @@ final class ServerCommand {
     return List.of(
         "@" + ProjectDirectory.serverOptions(),
         "-Djava.library.path=" + classes.libraryPath(),
+        // The collector and the sizes keep each of the many JVMs small.
         "-XX:+UseSerialGC",
         // The objects of the CDS archive, about 12 MB, must fit into the first old generation.
         "-Xms" + Math.min(32, heapMib) + "m",
