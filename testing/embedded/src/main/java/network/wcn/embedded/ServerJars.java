@@ -29,13 +29,12 @@ final class ServerJars {
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "@" + copy("server.options", directory),
             "-Xmx512m",
+            // A test's server is short-lived, so it uses what starts fastest.
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            // These two sizes spare the start several full collections.
             "-Xms128m",
             "-XX:MetaspaceSize=128m",
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
             "-Djava.io.tmpdir=" + directory,
             "-cp",
             String.join(File.pathSeparator, jars),
