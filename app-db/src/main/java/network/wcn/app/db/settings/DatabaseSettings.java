@@ -7,6 +7,7 @@ import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.app.base.memory.StorageCores;
 import network.wcn.app.db.admin.OperationSettings;
 import network.wcn.domain.identity.PeerId;
 
@@ -26,7 +27,7 @@ public record DatabaseSettings(
   /** The file with these settings in a machine's folder. */
   public static final String FILE = "db.env";
 
-  private static final int CORES = Runtime.getRuntime().availableProcessors();
+  private static final int CORES = StorageCores.count();
   private static final int MAX_LIMIT = 1_000_000;
   private static final SettingType<Integer> THREADS = SettingType.integer(1, 1024);
 
@@ -92,7 +93,7 @@ public record DatabaseSettings(
         in.optional(
                 "ROCKSDB_NUM_CALLBACK_THREADS",
                 THREADS,
-                "number of reader threads, for any storage engine; by default 4 per core, or fewer if the heap is small")
+                "number of reader threads, for any storage engine; by default 4 per core, at most 64, and fewer if the heap is small")
             .orElse(Math.min(4 * CORES, MemoryBudget.ofProcess().maxReaderThreads())),
         StorageSettings.from(in),
         in.optional(

@@ -13,6 +13,7 @@ import java.util.Optional;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.lifecycle.CommonSettings;
+import network.wcn.app.base.memory.StorageCores;
 import network.wcn.app.base.metrics.PeerLabels;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Tag;
@@ -41,7 +42,7 @@ class DatabaseSettingsTest {
   @Test
   void theDefaultsAreTheReferences() {
     DatabaseSettings settings = with();
-    int cores = Runtime.getRuntime().availableProcessors();
+    int cores = StorageCores.count();
 
     assertEquals(
         new DatabaseSettings(

@@ -4,10 +4,11 @@ import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.app.base.memory.StorageCores;
 
 /** Reads the settings of RocksDB: variables that begin with {@code ROCKSDB_}. */
 final class RocksVariables {
-  private static final int CORES = Runtime.getRuntime().availableProcessors();
+  private static final int CORES = StorageCores.count();
 
   private RocksVariables() {}
 
@@ -47,17 +48,17 @@ final class RocksVariables {
         in.optional(
                 "ROCKSDB_MAX_BACKGROUND_JOBS",
                 SettingType.integer(2, 1024),
-                "maximum concurrent flushes and compactions; by default 4 per core")
+                "maximum concurrent flushes and compactions; by default 4 per core, at most 64")
             .orElse(4 * CORES),
         in.optional(
                 "ROCKSDB_MAX_SUBCOMPACTIONS",
                 number,
-                "threads per compaction; by default one per core")
+                "threads per compaction; by default one per core, at most 16")
             .orElse(CORES),
         in.optional(
                 "ROCKSDB_INCREASE_PARALLELISM",
                 number,
-                "background threads; by default 2 for each core")
+                "background threads; by default 2 per core, at most 32")
             .orElse(2 * CORES),
         in.optional(
             "ROCKSDB_RATELIMITER",

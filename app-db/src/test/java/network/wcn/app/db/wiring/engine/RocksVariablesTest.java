@@ -7,6 +7,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Map;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.memory.StorageCores;
 import org.junit.jupiter.api.Test;
 
 class RocksVariablesTest {
@@ -21,7 +22,7 @@ class RocksVariablesTest {
         ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getTotalMemorySize();
     RocksSettings expected =
         RocksSettings.of(
-            Runtime.getRuntime().availableProcessors(),
+            StorageCores.count(),
             Math.min(4L << 30, memory / 4),
             Math.clamp(memory / 32, 1L << 20, 128L << 20));
 

@@ -18,6 +18,7 @@ import network.wcn.app.base.environment.Problem;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.app.base.memory.StorageCores;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.network.folder.NewDirectory;
@@ -220,7 +221,7 @@ public record MachineSettings(
    */
   private static Map<String, String> databaseDefaults() {
     MemoryBudget memory = MemoryBudget.ofProcess();
-    int cores = Runtime.getRuntime().availableProcessors();
+    int cores = StorageCores.count();
     int threads = memory.maxCompactionThreads();
     return Map.of(
         "EVENT_LOOPS",
