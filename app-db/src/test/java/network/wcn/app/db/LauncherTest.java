@@ -49,6 +49,7 @@ class LauncherTest {
     Files.writeString(
         Files.createDirectory(home.resolve("bin")).resolve("wcn-db"),
         Files.readString(Path.of("../packaging/bin/launcher"))
+            .replace("@package@", "wcn-db")
             .replace("@program@", "wcn-db")
             .replace("@main@", Main.class.getName()));
     Manifest manifest = new Manifest();
@@ -126,6 +127,7 @@ class LauncherTest {
     Files.writeString(
         script,
         Files.readString(Path.of("../packaging/bin/launcher"))
+            .replace("@package@", "wcn")
             .replace("@program@", "wcn")
             .replace("@main@", "Unused"));
     ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), "network", command);

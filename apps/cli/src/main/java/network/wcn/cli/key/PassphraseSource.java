@@ -1,11 +1,11 @@
 package network.wcn.cli.key;
 
-import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.environment.StandardOutput;
 import network.wcn.app.base.input.SecretFiles;
 import network.wcn.app.base.input.TextFile;
 import org.jspecify.annotations.Nullable;
@@ -32,8 +32,7 @@ final class PassphraseSource {
   /** Creates options that prompt on this process's terminal. */
   PassphraseSource() {
     this(prompt ->
-        Optional.ofNullable(System.console())
-            .filter(Console::isTerminal)
+        StandardOutput.terminal()
             .flatMap(console -> Optional.ofNullable(console.readPassword("%s", prompt))));
   }
 

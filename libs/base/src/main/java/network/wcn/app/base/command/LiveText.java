@@ -1,8 +1,7 @@
 package network.wcn.app.base.command;
 
-import java.io.Console;
 import java.util.List;
-import java.util.Optional;
+import network.wcn.app.base.environment.StandardOutput;
 
 /**
  * Updates what a command shows in a terminal, such as {@code wcn status --watch}: new lines replace
@@ -21,7 +20,7 @@ public final class LiveText {
 
   /** Returns whether lines can be replaced. */
   public static boolean isPossible() {
-    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    return StandardOutput.terminal().isPresent();
   }
 
   /** Shows {@code lines} instead of the previous ones. */

@@ -14,6 +14,7 @@ public final class ShellExports {
   private ShellExports() {}
 
   public static void main(String[] arguments) {
+    StandardOutput.connect();
     System.out.writeBytes(of(GivenVariables.ofProcess()).getBytes(StandardCharsets.UTF_8));
     System.out.flush();
   }

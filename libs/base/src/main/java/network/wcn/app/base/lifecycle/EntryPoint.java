@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.ConfigurationException;
+import network.wcn.app.base.environment.StandardOutput;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.log.StandardError;
 
@@ -42,6 +43,7 @@ public final class EntryPoint {
 
   static void run(Runnable program, Duration cleanupTimeout) {
     try {
+      StandardOutput.connect();
       program.run();
     } catch (Throwable failure) {
       exit(failure, cleanupTimeout);
