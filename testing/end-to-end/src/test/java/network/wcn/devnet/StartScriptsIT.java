@@ -109,6 +109,14 @@ class StartScriptsIT {
   }
 
   @Test
+  void aCommandStartsInASmallContainer() throws Exception {
+    Ended ended = run(program("wcn", "--version"), "-XX:MaxRAM=512m -Xshare:on");
+
+    assertThat(ended.err).isEmpty();
+    assertThat(ended.out).matches(VERSION);
+  }
+
+  @Test
   void onALargeMachineAServerStartsABoundedNumberOfThreads() throws Exception {
     int basePort = TestPorts.reserve(50);
 
