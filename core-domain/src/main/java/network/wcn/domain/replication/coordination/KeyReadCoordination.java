@@ -248,7 +248,7 @@ final class KeyReadCoordination extends Coordination {
 
   @Override
   void wakeUp(int timerId) {
-    if (calls.isAnswered() || nested.wakeUp(timerId) || isReadingUnderBallot) {
+    if (nested.wakeUp(timerId) || calls.isAnswered() || isReadingUnderBallot) {
       return;
     }
     if (timerId == round) {

@@ -43,7 +43,10 @@ final class NestedCoordinations {
     return origin != null;
   }
 
-  /** Forwards a timer to the child that set it; returns false if no child set it. */
+  /**
+   * Forwards a timer to the child that set it; returns false if no child set it. Call it also after
+   * the parent has answered, because a child's background repair holds a permit until it has run.
+   */
   boolean wakeUp(int timerId) {
     Origin origin = byRound.remove(timerId);
     if (origin != null) {

@@ -418,7 +418,7 @@ abstract sealed class Proposer extends Coordination
 
   @Override
   final void wakeUp(int timerId) {
-    if (calls.isAnswered() || nested.wakeUp(timerId)) {
+    if (nested.wakeUp(timerId) || calls.isAnswered()) {
       return;
     }
     switch (state) {

@@ -199,6 +199,36 @@ class KeyCoordinationTest {
     assertEquals("a=update b=update", content());
   }
 
+  private void assertARepairRunsAfterTheAnswerAndReturnsItsPermit(Runnable operation) {
+    replicas.repairPermits = 1;
+    operation.run();
+
+    assertEquals(1, replicas.repairPermits);
+    assertEquals(plain("1"), replicas.stores.get(2).get(KEY.field(A)));
+  }
+
+  @Test
+  void anUpdateThatScansAMapRepairsAReplicaThatLacksAField() {
+    replicas.store(KEY.field(A), plain("1"), 0, 1, 3, 4);
+    Operation counting =
+        update(1, map -> map.field(B).set(Bytes.utf8(map.names().toString()), LATER));
+
+    assertARepairRunsAfterTheAnswerAndReturnsItsPermit(
+        () -> assertEquals(Outcome.APPLIED, outcomeOf(counting)));
+  }
+
+  @Test
+  void aReadUnderABallotRepairsAReplicaThatLacksAField() {
+    replicas.store(KEY.field(A), plain("1"), 0, 1, 3, 4);
+    interrupt(
+        update(1, map -> map.field(B).set(Bytes.utf8("2"), LATER)),
+        ReplicaRequest.CommitKey.class,
+        0,
+        3);
+
+    assertARepairRunsAfterTheAnswerAndReturnsItsPermit(() -> assertEquals("a=1 b=2", content()));
+  }
+
   private void storeLargeMap(int... holders) {
     for (int i = 0; i < 200; i++) {
       replicas.store(KEY.field(Bytes.utf8("f" + i)), plain("1"), holders);

@@ -75,6 +75,11 @@ final class VotingReplicas implements RepairBudget {
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
   int calls;
 
+  /**
+   * The free permits for background repairs. While one is taken, a run goes on after its answer.
+   */
+  int repairPermits;
+
   /** Whether the first holds every shard alone. */
   boolean isSingle;
 
@@ -103,12 +108,12 @@ final class VotingReplicas implements RepairBudget {
             this);
     Coordination machine = Coordination.of(operation, context, view);
     List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
-    while (true) {
+    int permitsBefore = repairPermits;
+    Optional<StorageResponse> answer = Optional.empty();
+    while (answer.isEmpty() || (repairPermits < permitsBefore && !effects.isEmpty())) {
       effects.sort(Comparator.comparing(CoordinatorEffect.WakeAfter.class::isInstance));
       switch (effects.removeFirst()) {
-        case CoordinatorEffect.Answer(StorageResponse response) -> {
-          return response;
-        }
+        case CoordinatorEffect.Answer(StorageResponse response) -> answer = Optional.of(response);
         case CoordinatorEffect.WakeAfter(int wake, Duration delay) -> {
           if (wake < 0) {
             pauses.add(delay);
@@ -125,6 +130,7 @@ final class VotingReplicas implements RepairBudget {
                         : new ReplicaReply.Answered(serve(ask.replica(), ask.message()))));
       }
     }
+    return answer.get();
   }
 
   Refusal refusalOf(Operation operation) {
@@ -165,11 +171,15 @@ final class VotingReplicas implements RepairBudget {
 
   @Override
   public boolean tryBegin() {
-    return false;
+    boolean isFree = repairPermits > 0;
+    repairPermits -= isFree ? 1 : 0;
+    return isFree;
   }
 
   @Override
-  public void end() {}
+  public void end() {
+    repairPermits++;
+  }
 
   private StorageResponse commit(int replica, GuardedWrite.Result wanted) {
     DiskBudget.Level level = diskLevels.getOrDefault(replica, DiskBudget.Level.ALL_WRITES);
