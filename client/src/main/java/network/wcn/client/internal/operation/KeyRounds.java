@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import network.wcn.client.OperationException;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
+import network.wcn.domain.InvariantException;
 import network.wcn.domain.client.update.CombinedSteps;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.KeyUpdater;
@@ -45,10 +46,17 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return writeGuess(operations, write)
-        .thenApply(result ->
-            updater.onGuessResult(result) instanceof UpdateEffect.Finish finish
-                ? Optional.of(finish.outcomes().getFirst())
-                : Optional.empty());
+        .thenApply(updater::onGuessResult)
+        .thenApply(KeyRounds::outcomeOfGuess);
+  }
+
+  /** An empty result runs the update again, so it must mean that nothing was applied. */
+  private static Optional<DraftRun.Outcome> outcomeOfGuess(UpdateEffect next) {
+    return switch (next) {
+      case UpdateEffect.Finish finish -> Optional.of(finish.outcomes().getFirst());
+      case UpdateEffect.MustRead unused -> Optional.empty();
+      default -> throw new InvariantException("a guess cannot lead to " + next.getClass());
+    };
   }
 
   @Override
