@@ -1,5 +1,6 @@
 package network.wcn.gateway.copy;
 
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -36,17 +37,28 @@ public final class Verifier implements Target {
   /** Postponed fields of one key that will get the same verdict. */
   private static final class Fields {
     private final List<Bytes> names = new ArrayList<>();
+    private final long firstLookupMillis;
     private long count;
+
+    Fields(long firstLookupMillis) {
+      this.firstLookupMillis = firstLookupMillis;
+    }
   }
 
   private final Lookup target;
   private final CopyReport report;
   private final boolean mayOmitKeyTtls;
+  private final InstantSource clock;
   private final Map<Item.Name, Map<Found, Fields>> postponed = new HashMap<>();
   private long postponedBytes;
 
   /** {@code mayOmitKeyTtls} is what the {@link Source} says of itself. */
   public Verifier(Lookup target, CopyReport report, boolean mayOmitKeyTtls) {
+    this(target, report, mayOmitKeyTtls, InstantSource.system());
+  }
+
+  Verifier(Lookup target, CopyReport report, boolean mayOmitKeyTtls, InstantSource clock) {
+    this.clock = clock;
     this.target = target;
     this.report = report;
     this.mayOmitKeyTtls = mayOmitKeyTtls;
@@ -55,7 +67,7 @@ public final class Verifier implements Target {
   @Override
   public void write(List<Item> items) {
     Iterator<Optional<Item>> found = target.find(items).iterator();
-    long soon = System.currentTimeMillis() + TOLERANCE_MILLIS;
+    long soon = clock.millis() + TOLERANCE_MILLIS;
     for (Item item : items) {
       Optional<Item> copy = found.next();
       Optional<String> difference = differenceOf(item, copy);
@@ -107,7 +119,7 @@ public final class Verifier implements Target {
     Fields fields =
         postponed
             .computeIfAbsent(item.name(), _ -> new LinkedHashMap<>())
-            .computeIfAbsent(found, _ -> new Fields());
+            .computeIfAbsent(found, _ -> new Fields(clock.millis()));
     fields.count++;
     Bytes name = item.field().orElseThrow();
     if (postponedBytes + sizeBytes(name) <= MAX_POSTPONED_BYTES) {
@@ -135,7 +147,7 @@ public final class Verifier implements Target {
   private void judge(Item.Name name, Optional<Long> expiry, Found found, Fields fields) {
     postponedBytes -= fields.names.stream().mapToLong(Verifier::sizeBytes).sum();
     // As for any item, the copy may expire a little early, and expired keys are not compared.
-    long expiredBy = System.currentTimeMillis() + (found.exists ? 0 : TOLERANCE_MILLIS);
+    long expiredBy = found.exists ? fields.firstLookupMillis : clock.millis() + TOLERANCE_MILLIS;
     if (found.exists && matches(expiry, found.keyExpiry)) {
       report.verified(fields.count);
     } else if (expiry.filter(time -> time <= expiredBy).isEmpty()) {
