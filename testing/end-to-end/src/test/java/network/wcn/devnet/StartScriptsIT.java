@@ -109,6 +109,14 @@ class StartScriptsIT {
   }
 
   @Test
+  void aSupportBundleCanBeWrittenToStandardOutput() throws Exception {
+    Ended ended = run(program("wcn-db", "support-bundle", "--out", "/dev/stdout"), "");
+
+    assertThat(ended.out).startsWith("PK");
+    assertThat(ended.err).doesNotContain("about.txt");
+  }
+
+  @Test
   void aCommandStartsInASmallContainer() throws Exception {
     Ended ended = run(program("wcn", "--version"), "-XX:MaxRAM=512m -Xshare:on");
 

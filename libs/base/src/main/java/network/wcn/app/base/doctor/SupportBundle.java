@@ -17,6 +17,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.environment.StandardOutput;
 import network.wcn.app.base.environment.Variable;
 import network.wcn.app.base.http.HttpPage;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ public final class SupportBundle extends Output {
             .ifPresent(page -> parts.put(name, page.body().toUtf8())));
     Path archive =
         file != null ? file : Path.of("wcn-support-" + now.toString().replace(':', '-') + ".zip");
-    try (OutputStream out = Files.newOutputStream(archive);
+    try (OutputStream out = Files.newOutputStream(StandardOutput.resolve(archive));
         ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
       for (Map.Entry<String, String> part : parts.entrySet()) {
         zip.putNextEntry(new ZipEntry(part.getKey()));

@@ -6,7 +6,9 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Keeps the JVM's own messages out of a program's standard output.
@@ -18,6 +20,8 @@ import java.util.Optional;
 public final class StandardOutput {
   /** The system property with the number of the descriptor, if a start script has moved it. */
   private static final String DESCRIPTOR_PROPERTY = "wcn.stdout";
+
+  private static final Set<String> NAMES = Set.of("/dev/stdout", "/dev/fd/1", "/proc/self/fd/1");
 
   private StandardOutput() {}
 
@@ -47,6 +51,14 @@ public final class StandardOutput {
     } catch (ReflectiveOperationException e) {
       throw new LinkageError("this Java cannot write to file descriptor " + number, e);
     }
+  }
+
+  /** Returns {@code file}, or the real standard output if that is what {@code file} stands for. */
+  public static Path resolve(Path file) {
+    Integer number = Integer.getInteger(DESCRIPTOR_PROPERTY);
+    return number != null && NAMES.contains(file.toAbsolutePath().normalize().toString())
+        ? Path.of("/proc/self/fd/" + number)
+        : file;
   }
 
   /** Returns the terminal, if both standard input and the real standard output are one. */
