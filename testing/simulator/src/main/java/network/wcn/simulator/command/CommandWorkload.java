@@ -74,7 +74,12 @@ public final class CommandWorkload {
     long smallMillis = random.nextLong(-300, 300);
     long largeMillis = WRONG_CLOCK_MILLIS.get(random.nextInt(WRONG_CLOCK_MILLIS.size()));
     boolean isWrong = mayBeWrong && world.conditions.has(Hazard.WRONG_CLIENT_CLOCKS);
-    return (isWrong ? largeMillis : smallMillis) * World.MILLI;
+    // A gateway that is ahead of all servers, however little, can take a key for expired.
+    boolean mayBeAhead =
+        world.conditions.has(Hazard.WRONG_CLIENT_CLOCKS)
+            || world.conditions.has(Hazard.SERVER_CLOCK_SKEW);
+    return (isWrong ? largeMillis : mayBeAhead ? smallMillis : -Math.abs(smallMillis))
+        * World.MILLI;
   }
 
   /** Starts callers within the next {@code lengthNanos}. Does not advance the time. */
