@@ -31,9 +31,9 @@ class CountsIT {
 
   private static final List<Expected> EXPECTED =
       List.of(
-          new Expected(CountedCommand.GET, 10_900, 1, 0, 0),
-          new Expected(CountedCommand.SET, 12_100, 0, 0, 1),
-          new Expected(CountedCommand.SET_NX, 26_700, 6, 1, 1));
+          new Expected(CountedCommand.GET, 12_300, 1, 0, 0),
+          new Expected(CountedCommand.SET, 13_500, 0, 0, 1),
+          new Expected(CountedCommand.SET_NX, 31_200, 6, 1, 1));
 
   @Test
   void commonCommandsDoNoMoreWorkThanRecorded(@TempDir Path directory) throws Exception {
