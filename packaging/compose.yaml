@@ -11,7 +11,6 @@ x-node: &node
   <<: *server
   image: wcn-node:0.8.0
   depends_on: [database]
-  networks: [operator]
 
 x-node-environment: &node-environment
   SECRET_KEY: ${NODE_SECRET_KEY:?}
@@ -48,6 +47,7 @@ services:
   # The only node with the operator's account.
   node-1:
     <<: *node
+    networks: {operator: {ipv4_address: 172.30.30.3}}
     ports: ["3010:3010/udp", "3011:3011/udp", "127.0.0.1:3012:3012"]
     environment:
       <<: *node-environment
@@ -58,6 +58,7 @@ services:
 
   node-2:
     <<: *node
+    networks: {operator: {ipv4_address: 172.30.30.4}}
     ports: ["3020:3020/udp", "3021:3021/udp", "127.0.0.1:3022:3022"]
     environment:
       <<: *node-environment
@@ -68,8 +69,8 @@ services:
 networks:
   operator:
     ipam:
-      # Nodes get their addresses from ip_range, so none takes the database's while it is down.
-      config: [{subnet: 172.30.30.0/24, gateway: 172.30.30.1, ip_range: 172.30.30.128/25}]
+      # Every service has a fixed address, so none takes the database's while it is down.
+      config: [{subnet: 172.30.30.0/24, gateway: 172.30.30.1}]
 
 volumes:
   rocksdb:

@@ -61,11 +61,13 @@ class ComposeTest {
 
   @Test
   void noContainerCanBeGivenTheFixedAddressOfTheDatabase() {
-    int database = address(only("ipv4_address: ([0-9.]+)"));
+    Set<String> fixed = names("ipv4_address: ([0-9.]+)", compose);
 
-    assertTrue(contains(only("subnet: ([0-9./]+)"), database));
-    assertFalse(contains(only("ip_range: ([0-9./]+)"), database));
-    assertEquals(database, address(only("DATABASE_RPC_SERVER_ADDRESS: ([0-9.]+)")));
+    assertEquals(names("(?m)^  (database|node-\\d+):", compose).size(), fixed.size());
+    assertTrue(fixed.contains(only("DATABASE_RPC_SERVER_ADDRESS: ([0-9.]+)")));
+    fixed.forEach(each -> assertTrue(contains(only("subnet: ([0-9./]+)"), address(each)), each));
+    // Podman does not start a container whose fixed address is outside such a range.
+    assertFalse(compose.contains("ip_range"));
   }
 
   private String only(String pattern) {
