@@ -57,7 +57,8 @@ class PackagesIT {
   }
 
   private static void runAsRoot(String script) throws Exception {
-    assumeTrue(System.getProperty("user.name").equals("root"), "it boots Debian, which takes root");
+    assumeTrue(
+        System.getProperty("user.name").equals("root"), "it starts containers, which takes root");
     run(script);
   }
 
@@ -74,8 +75,8 @@ class PackagesIT {
 
   @Tag("container-user")
   @Test
-  void theContainersOfAnOperatorServe() throws Exception {
-    run("containers");
+  void everyImageAndComposeFileServesUnderPodman() throws Exception {
+    runAsRoot("containers");
   }
 
   @Test
