@@ -41,7 +41,7 @@ class KnownFailuresTest {
 
   static final List<Known> KNOWN =
       List.of(
-          ofCommands(337, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
+          ofCommands(340, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
           ofCommands(320, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
           ofCommands(356, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW, Hazard.OLDER_HASHES),
           ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
