@@ -153,7 +153,7 @@ public final class OutageSimulation {
             .collect(Collectors.toSet());
     startSome();
     workload.pass(COPY_NANOS);
-    if (!mayHavePurgedTombstones) {
+    if (!mayHavePurgedTombstones && !outages.compactsFirst()) {
       IntPredicate serves = slot -> intact.contains(slot) && outages.isOn(slot);
       // A replica that has copied shards lacks the tombstones that its sources had purged.
       IntPredicate servesWithAllTombstones =

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.wcn.simulator.spec.KeyState;
+import network.wcn.simulator.spec.KeyType;
 
 /** Draws the words of commands. Few fields and values are used, so that commands meet. */
 final class Generator {
@@ -59,7 +59,7 @@ final class Generator {
   }
 
   List<String> fill(Template template) {
-    isOfFields = template.type() == KeyState.Type.HASH;
+    isOfFields = template.type() == KeyType.HASH;
     return fill(template.text());
   }
 

@@ -4,13 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import network.wcn.simulator.spec.KeyState.Type;
+import network.wcn.simulator.spec.KeyType;
 
 /**
  * What an application does with one key. Each key draws a subset of the commands for its type, so
  * that some keys mostly grow, some keep changing their TTLs, and some are often deleted.
  *
- * @param type {@link Type#NONE} if the key changes its type
+ * @param type {@link KeyType#NONE} if the key changes its type
  * @param hasFieldTtls whether fields get TTLs of their own. Without atomic keys, these cannot be
  *     told from the TTL of the hash
  * @param hasJavaClients whether the Java client works on the key too. Such a key has no TTLs,
@@ -18,23 +18,23 @@ import network.wcn.simulator.spec.KeyState.Type;
  * @param templates the commands, which are equally likely
  */
 record KeyUse(
-    Type type,
+    KeyType type,
     boolean hasTtls,
     boolean hasFieldTtls,
     boolean hasJavaClients,
     boolean hasLinearizableStrings,
     Generator.Ttls ttls,
     List<Template> templates) {
-  private static final List<Type> TYPES =
+  private static final List<KeyType> TYPES =
       List.of(
-          Type.HASH,
-          Type.HASH,
-          Type.HASH,
-          Type.HASH,
-          Type.STRING,
-          Type.STRING,
-          Type.SET,
-          Type.NONE);
+          KeyType.HASH,
+          KeyType.HASH,
+          KeyType.HASH,
+          KeyType.HASH,
+          KeyType.STRING,
+          KeyType.STRING,
+          KeyType.SET,
+          KeyType.NONE);
 
   /**
    * The features that a step may use now.
@@ -46,20 +46,24 @@ record KeyUse(
 
   static KeyUse draw(SplittableRandom random, boolean hasAtomicKeys, boolean allowsTtls) {
     // Without atomic keys there are no sets, and a string does not replace a hash.
-    Type type = TYPES.get(random.nextInt(hasAtomicKeys ? TYPES.size() : TYPES.size() - 2));
-    boolean hasJavaClients = (type == Type.HASH || type == Type.STRING) && random.nextInt(4) == 0;
+    KeyType type = TYPES.get(random.nextInt(hasAtomicKeys ? TYPES.size() : TYPES.size() - 2));
+    boolean hasJavaClients =
+        (type == KeyType.HASH || type == KeyType.STRING) && random.nextInt(4) == 0;
     boolean hasTtls = allowsTtls && !hasJavaClients;
     boolean hasFieldTtls = hasTtls && hasAtomicKeys;
-    boolean hasLinearizableStrings = type == Type.NONE || (hasAtomicKeys && random.nextBoolean());
+    boolean hasLinearizableStrings =
+        type == KeyType.NONE || (hasAtomicKeys && random.nextBoolean());
     List<Template> templates = new ArrayList<>();
     for (Template template : Template.ALL) {
       boolean fitsType =
-          type == Type.NONE || template.type() == Type.NONE || template.type() == type;
-      boolean mayUseTtls = template.type() == Type.HASH ? hasFieldTtls : hasTtls;
+          type == KeyType.NONE || template.type() == KeyType.NONE || template.type() == type;
+      boolean mayUseTtls = template.type() == KeyType.HASH ? hasFieldTtls : hasTtls;
       if (fitsType && (mayUseTtls || !template.usesTtls())) {
         // A command that concerns the whole key is as likely as several that concern a part.
         int weight =
-            oneOf(random, template.type() == Type.NONE ? List.of(0, 0, 1, 6) : List.of(0, 0, 1, 3));
+            oneOf(
+                random,
+                template.type() == KeyType.NONE ? List.of(0, 0, 1, 6) : List.of(0, 0, 1, 3));
         Stream.generate(() -> template)
             .limit(creates(template) ? weight + 1 : weight)
             .forEach(templates::add);
@@ -85,7 +89,7 @@ record KeyUse(
 
   Step drawStep(Generator generator, Features features) {
     if (hasJavaClients && generator.below(3) > 0) {
-      return type == Type.STRING
+      return type == KeyType.STRING
           ? JavaSteps.ofString(generator)
           : JavaSteps.ofMap(generator, features.hasAtomicKeys);
     }
@@ -141,17 +145,17 @@ record KeyUse(
     if (hasTtls) {
       reads.add(read("PEXPIRETIME key", Template.Kind.READ, features));
     }
-    if (type == Type.STRING || type == Type.NONE) {
+    if (type == KeyType.STRING || type == KeyType.NONE) {
       reads.add(read("GET key", Template.Kind.PLAIN_READ, features));
     }
-    if (type == Type.HASH || type == Type.NONE) {
+    if (type == KeyType.HASH || type == KeyType.NONE) {
       reads.add(read("HGETALL key", Template.Kind.WHOLE_READ, features));
     }
-    if ((type == Type.HASH || type == Type.NONE) && hasFieldTtls) {
+    if ((type == KeyType.HASH || type == KeyType.NONE) && hasFieldTtls) {
       String fields = Generator.FIELDS.size() + " " + String.join(" ", Generator.FIELDS);
       reads.add(read("HPEXPIRETIME key FIELDS " + fields, Template.Kind.READ, features));
     }
-    if (type == Type.SET || type == Type.NONE) {
+    if (type == KeyType.SET || type == KeyType.NONE) {
       reads.add(read("SMEMBERS key", Template.Kind.WHOLE_READ, features));
     }
     return reads;

@@ -1,15 +1,15 @@
 package network.wcn.simulator.command;
 
 import java.util.List;
-import network.wcn.simulator.spec.KeyState.Type;
+import network.wcn.simulator.spec.KeyType;
 
 /**
  * The form of a command on one key. {@link Generator} fills in its lower-case words, and chooses
  * among words that {@code |} separates.
  *
- * @param type the type of key that the command is meant for; {@link Type#NONE} for any
+ * @param type the type of key that the command is meant for; {@link KeyType#NONE} for any
  */
-record Template(Type type, Kind kind, String text) {
+record Template(KeyType type, Kind kind, String text) {
   /** How the manual says that the gateway runs a command. */
   enum Kind {
     READ,
@@ -74,19 +74,19 @@ record Template(Type type, Kind kind, String text) {
           set(Kind.WRITE, "SPOP key 100"));
 
   private static Template any(Kind kind, String text) {
-    return new Template(Type.NONE, kind, text);
+    return new Template(KeyType.NONE, kind, text);
   }
 
   private static Template string(Kind kind, String text) {
-    return new Template(Type.STRING, kind, text);
+    return new Template(KeyType.STRING, kind, text);
   }
 
   private static Template hash(Kind kind, String text) {
-    return new Template(Type.HASH, kind, text);
+    return new Template(KeyType.HASH, kind, text);
   }
 
   private static Template set(Kind kind, String text) {
-    return new Template(Type.SET, kind, text);
+    return new Template(KeyType.SET, kind, text);
   }
 
   boolean writes() {

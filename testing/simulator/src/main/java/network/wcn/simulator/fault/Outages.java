@@ -61,6 +61,10 @@ public final class Outages {
     world.operators.forEach(operator -> backUp(operator.nodes.getFirst().slot));
   }
 
+  public boolean compactsFirst() {
+    return compactsFirst;
+  }
+
   /** Returns the slots of all operators in a random order. */
   public List<Integer> shuffledSlots() {
     List<Integer> slots =

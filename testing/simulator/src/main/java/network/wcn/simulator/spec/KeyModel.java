@@ -7,12 +7,12 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import network.wcn.simulator.spec.KeyState.Entry;
-import network.wcn.simulator.spec.KeyState.Type;
 
 /**
  * Runs one Redis command on one key, in a database that has no other key. {@code KeyModelTest}
@@ -28,8 +28,8 @@ public final class KeyModel {
   private static final String WRONG_TYPE = "WRONGTYPE";
 
   private final Words words;
-  private final SortedMap<String, Entry> entries;
-  private Type type;
+  private final NavigableMap<String, Entry> entries;
+  private KeyType type;
   private long expiresAt;
 
   /** A command's reply, and the key afterwards. */
@@ -55,7 +55,7 @@ public final class KeyModel {
   }
 
   private Object runOnAnyType() {
-    boolean exists = type != Type.NONE;
+    boolean exists = type != KeyType.NONE;
     return switch (words.name()) {
       case "TYPE" -> type.name().toLowerCase(Locale.ROOT);
       case "EXISTS", "TOUCH", "DBSIZE" -> number(exists);
@@ -67,22 +67,22 @@ public final class KeyModel {
         yield exists && words.allowsChange(expiresAt, wanted) ? expireKey(wanted, 1) : 0;
       }
       case "PERSIST" -> expireKey(NEVER, number(expiresAt != NEVER));
-      case "MGET" -> List.of(type == Type.STRING ? reply(STRING) : NIL);
+      case "MGET" -> List.of(type == KeyType.STRING ? reply(STRING) : NIL);
       case "SET" ->
-          (words.has("GET") || words.has("IFEQ")) && !is(Type.STRING) ? WRONG_TYPE : set();
+          (words.has("GET") || words.has("IFEQ")) && !is(KeyType.STRING) ? WRONG_TYPE : set();
       case "MSET" -> set();
       case "SETEX", "PSETEX" -> setString(words.at(3), words.expirationArgument(), OK);
       case "SETNX", "MSETNX" -> exists ? 0 : setString(words.at(2), NEVER, 1);
       case "SADD", "SREM", "SPOP", "SISMEMBER", "SMISMEMBER", "SCARD", "SMEMBERS", "SSCAN" ->
-          is(Type.SET) ? runOnSet() : WRONG_TYPE;
-      case String name when name.startsWith("H") -> is(Type.HASH) ? runOnHash() : WRONG_TYPE;
-      default -> is(Type.STRING) ? runOnString() : WRONG_TYPE;
+          is(KeyType.SET) ? runOnSet() : WRONG_TYPE;
+      case String name when name.startsWith("H") -> is(KeyType.HASH) ? runOnHash() : WRONG_TYPE;
+      default -> is(KeyType.STRING) ? runOnString() : WRONG_TYPE;
     };
   }
 
   /** Returns whether the key has this type. A key that does not exist takes it. */
-  private boolean is(Type wanted) {
-    type = type == Type.NONE ? wanted : type;
+  private boolean is(KeyType wanted) {
+    type = type == KeyType.NONE ? wanted : type;
     return type == wanted;
   }
 
@@ -111,7 +111,7 @@ public final class KeyModel {
   }
 
   private Object set() {
-    String old = type == Type.STRING ? reply(STRING) : NIL;
+    String old = type == KeyType.STRING ? reply(STRING) : NIL;
     if (words.has(entries.isEmpty() ? "XX" : "NX")
         || (words.has("IFEQ") && !old.equals(words.after("IFEQ")))) {
       return words.has("GET") ? old : NIL;
@@ -224,7 +224,7 @@ public final class KeyModel {
   }
 
   private <T> T setString(String value, long expiration, T reply) {
-    type = Type.STRING;
+    type = KeyType.STRING;
     entries.clear();
     entries.put(STRING, new Entry(value, NEVER));
     return expireKey(expiration, reply);

@@ -12,19 +12,11 @@ import java.util.stream.LongStream;
  *     the name {@link #STRING}. A key without entries does not exist
  * @param expiresAt the end of the whole key, or {@link #NEVER}
  */
-public record KeyState(Type type, SortedMap<String, Entry> entries, long expiresAt) {
+public record KeyState(KeyType type, SortedMap<String, Entry> entries, long expiresAt) {
   static final long NEVER = Long.MAX_VALUE;
   static final String STRING = "";
 
-  public static final KeyState ABSENT = new KeyState(Type.NONE, new TreeMap<>(), NEVER);
-
-  /** The types that {@code TYPE} reports. */
-  public enum Type {
-    NONE,
-    STRING,
-    HASH,
-    SET
-  }
+  public static final KeyState ABSENT = new KeyState(KeyType.NONE, new TreeMap<>(), NEVER);
 
   /** A value, with the time at which its own TTL ends. Only fields of a hash can have one. */
   public record Entry(String value, long expiresAt) {
@@ -36,7 +28,7 @@ public record KeyState(Type type, SortedMap<String, Entry> entries, long expires
 
   public KeyState {
     entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
-    type = entries.isEmpty() ? Type.NONE : type;
+    type = entries.isEmpty() ? KeyType.NONE : type;
     expiresAt = entries.isEmpty() ? NEVER : expiresAt;
   }
 

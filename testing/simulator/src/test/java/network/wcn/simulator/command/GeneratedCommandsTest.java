@@ -3,15 +3,17 @@ package network.wcn.simulator.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationSettings;
-import network.wcn.simulator.spec.KeyState.Type;
+import network.wcn.simulator.spec.KeyType;
 import network.wcn.simulator.world.SimulatedChain;
 import network.wcn.simulator.world.World;
 import org.junit.jupiter.api.Test;
@@ -32,7 +34,7 @@ class GeneratedCommandsTest {
   private final Set<String> answered = new TreeSet<>();
   private final List<String> served = new ArrayList<>();
 
-  private KeyUse useOfAllCommands(Type type) {
+  private KeyUse useOfAllCommands(KeyType type) {
     return new KeyUse(
         type,
         /* hasTtls= */ true,
@@ -41,14 +43,15 @@ class GeneratedCommandsTest {
         /* hasLinearizableStrings= */ true,
         Generator.Ttls.draw(random),
         Template.ALL.stream()
-            .filter(each -> each.type() == type || each.type() == Type.NONE)
+            .filter(each -> each.type() == type || each.type() == KeyType.NONE)
             .toList());
   }
 
   private void runAllSteps() {
-    for (Type type : List.of(Type.STRING, Type.HASH, Type.SET)) {
+    Iterator<Namespace> namespaces = SimulatedChain.NAMESPACES.iterator();
+    for (KeyType type : List.of(KeyType.STRING, KeyType.HASH, KeyType.SET)) {
       KeyUse use = useOfAllCommands(type);
-      TestedKey key = new TestedKey(world, SimulatedChain.NAMESPACES.get(type.ordinal()), use);
+      TestedKey key = new TestedKey(world, namespaces.next(), use);
       Gateway gateway = key.gatewayOf(application);
       for (int step = 0; step < STEPS_PER_KEY; step++) {
         Generator generator = new Generator(random, application.unixMillis(), use.ttls());
