@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs WalletConnect's JavaScript SDK against a relay. Both are in a network namespace that has
  * only loopback, because the SDK's defaults name public servers.
  */
-@IfChanged({"apps/relay/src", "core-domain/relay/src/main"})
+@IfChanged({"apps/relay/src/main", "core-domain/relay/src/main"})
 @Extended
 class WalletSdkIT {
   private static final List<String> ONLY_LOOPBACK =

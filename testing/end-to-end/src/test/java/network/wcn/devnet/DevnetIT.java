@@ -183,8 +183,7 @@ class DevnetIT {
     "apps/cli/src/main/java/network/wcn/cli/admin",
     "apps/cli/src/main/java/network/wcn/cli/operator",
     "core-domain/src/main/java/network/wcn/domain/membership",
-    "core-domain/src/main/java/network/wcn/domain/transfer",
-    "testing/end-to-end/src/test/java/network/wcn/devnet/ChainDay.java"
+    "core-domain/src/main/java/network/wcn/domain/transfer"
   })
   void nothingThatOperatorsAndTheOwnerDoFailsAClient() {
     try (WcnClient client = network.connect();

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Leaves a slow test out of CI while the files that it checks, and the test's own source, are as in
- * the latest release. Maven always runs it: in the long tier, and if it is selected by name.
+ * Leaves a slow test out of CI while the files that it checks are as in the latest release. Maven
+ * always runs it: in the long tier, and if it is selected by name.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
@@ -35,10 +35,6 @@ public @interface IfChanged {
         return ConditionEvaluationResult.enabled("it does not depend on changes");
       }
       Path root = Path.of(System.getProperty("wcn.root")).toAbsolutePath();
-      Path source =
-          Path.of(
-              "src/test/java",
-              context.getRequiredTestClass().getNestHost().getName().replace('.', '/') + ".java");
       List<String> paths = List.of(inputs.get().value());
       for (String path : paths) {
         if (!Files.exists(root.resolve(path))) {
@@ -47,7 +43,6 @@ public @interface IfChanged {
       }
       ReleaseChanges changes = changesOf(root);
       return paths.stream().anyMatch(changes::includes)
-              || changes.includes(root.relativize(source.toAbsolutePath()).toString())
           ? ConditionEvaluationResult.enabled("its inputs have changed")
           : ConditionEvaluationResult.disabled("its inputs are unchanged, so it needs wcn.long");
     }

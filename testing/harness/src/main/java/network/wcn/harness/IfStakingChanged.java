@@ -11,7 +11,6 @@ import java.lang.annotation.Target;
 @IfChanged({
   "adapters-evm/contracts",
   "adapters-evm/src/main/java/network/wcn/adapter/evm/incentive",
-  "adapters-evm/src/test/java/network/wcn/adapter/evm/incentive",
   "apps/cli/src/main/java/network/wcn/cli/incentive",
   "apps/cli/src/main/java/network/wcn/cli/open",
   "core-domain/staking/src/main",

@@ -34,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @IfChanged({
   "adapters-evm/src/main/java/network/wcn/adapter/evm/signing",
   "apps/cli/src/main/java/network/wcn/cli/contract",
-  "apps/cli/pom.xml"
 })
 @Extended
 class KmsAccessIT {
