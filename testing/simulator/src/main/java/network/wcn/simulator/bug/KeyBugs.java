@@ -11,7 +11,7 @@ final class KeyBugs {
       List.of(
           bug(
               "aPromiseForAKeyIsNotKept",
-              0,
+              1,
               "KeyAcceptor",
               "when !promised.isAfter(ballot)",
               "when !ballot.isNone()"),
@@ -24,39 +24,39 @@ final class KeyBugs {
           bug("aRetriedUpdateIsDecidedAgain", 0, "KeyDecision", "earlier.isPresent()", "false"),
           bug(
               "anUpdateIgnoresAnOpenCompareAndSet",
-              0,
+              19,
               "KeyCoordination",
               "!LogStatus.areSettled(statuses)",
               "false"),
           bug(
               "aCompareAndSetIgnoresAnOpenUpdate",
-              1,
+              3,
               "CompareAndSetCoordination",
               "LogStatus.areSettled(keyLogStatuses)",
               "true"),
-          bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
+          bug("differingViewsAreNotRead", 1, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
                   "aWriteAfterAClearIsBackdated",
-                  1,
+                  0,
                   "KeyDecision",
                   "Math.max(currentMicros, rangeFloor.micros())",
                   "currentMicros")
               .under(Hazard.RANGE_WRITES),
           bug(
                   "aReadOvertakesALocalUpdate",
-                  112,
+                  257,
                   "SimulatedDatabase",
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")
               .in(SimulationSettings.DEFAULT.withOperators(1)),
           bug(
                   "aLegacyTtlIsIgnored",
-                  0,
+                  2,
                   "MapDraft",
                   "applies ? legacyTtls.ofMap()",
                   "false ? legacyTtls.ofMap()")
               .under(Hazard.OLDER_HASHES),
-          bug("aRangeWriteIsNeverSwept", 65, "MapSweep", "!sweep.version.isNone()", "false")
+          bug("aRangeWriteIsNeverSwept", 49, "MapSweep", "!sweep.version.isNone()", "false")
               .under(Hazard.RANGE_WRITES));
 
   private KeyBugs() {}
