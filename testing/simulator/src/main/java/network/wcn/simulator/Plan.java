@@ -145,9 +145,7 @@ public record Plan(
     StringBuilder options =
         new StringBuilder(
             "--seeds 1 --from %d --schedule %s --workload %s".formatted(seed, schedule, workload));
-    hazards.stream()
-        .filter(Hazard::isKnownToFail)
-        .forEach(hazard -> options.append(" --hazard ").append(hazard));
+    hazards.forEach(hazard -> options.append(" --hazard ").append(hazard));
     return options.toString().toLowerCase(Locale.ROOT);
   }
 }

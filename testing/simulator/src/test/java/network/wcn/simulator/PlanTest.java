@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
 import network.wcn.harness.Seeds;
 import network.wcn.simulator.Plan.Schedule;
@@ -82,6 +83,21 @@ class PlanTest {
   @Test
   void aLyingOperatorBreaksNoPromiseOfAVerifiedNamespace() {
     assertMostOperationsSucceed(run(Schedule.LIAR, Workload.PLAIN, 15));
+  }
+
+  @Test
+  void theOptionsForAReplayNameEveryHazard() {
+    Plan plan =
+        new Plan(
+            7,
+            Schedule.RANDOM,
+            Workload.COMMANDS,
+            Set.of(Hazard.OLD_MACHINE, Hazard.KEY_SPACES),
+            Set.of());
+
+    assertThat(plan.toOptions())
+        .isEqualTo(
+            "--seeds 1 --from 7 --schedule random --workload commands --hazard old_machine --hazard key_spaces");
   }
 
   @ParameterizedTest
