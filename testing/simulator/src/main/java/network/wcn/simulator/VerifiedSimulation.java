@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -134,7 +133,7 @@ public final class VerifiedSimulation {
     pass(Recovery.SETTLING_NANOS);
     boolean awaitsMigration = random.nextInt(4) > 0;
     for (int waits = 0;
-        isRebuilding() || (awaitsMigration && world.chain.view().migration().isRunning());
+        world.isRebuilding() || (awaitsMigration && world.chain.view().migration().isRunning());
         waits++) {
       if (waits == Recovery.MAX_REBUILD_WAITS) {
         throw new SimulationException(
@@ -142,11 +141,6 @@ public final class VerifiedSimulation {
       }
       pass(Recovery.SETTLING_NANOS);
     }
-  }
-
-  private boolean isRebuilding() {
-    return world.operators.stream()
-        .anyMatch(operator -> operator.database.lacksAnyOf(ShardSet.ALL));
   }
 
   /**

@@ -13,7 +13,6 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Layout;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.membership.ContractCall;
@@ -128,11 +127,6 @@ public final class FaultPool {
     return !fullDiskSlots.isEmpty();
   }
 
-  boolean isRebuilding() {
-    return world.operators.stream()
-        .anyMatch(operator -> operator.database.lacksAnyOf(ShardSet.ALL));
-  }
-
   public boolean isMigrating() {
     return world.chain.view().migration().isRunning();
   }
@@ -190,7 +184,7 @@ public final class FaultPool {
   }
 
   private boolean isCopying() {
-    return isRebuilding() || isMigrating();
+    return world.isRebuilding() || isMigrating();
   }
 
   private void updateLaggingSlots() {
@@ -216,7 +210,7 @@ public final class FaultPool {
     boolean isPartitioned = variant == 0;
     boolean stopsNodesToo = variant > 1;
     if (isPartitioned) {
-      partition(slot);
+      world.partition(slot);
       world.wake();
       world.pass(120 * World.SECOND); // Wait, because a replica does not notice a brief partition.
     } else if (stopsNodesToo && world.conditions.has(Hazard.SUSPENDED_MACHINES)) {
@@ -230,16 +224,6 @@ public final class FaultPool {
       if (stopsNodesToo) {
         world.operator(slot).nodes.forEach(SimulatedNode::crash);
       }
-    }
-  }
-
-  private void partition(int slot) {
-    if (world.conditions.has(Hazard.ONE_WAY_PARTITIONS)) {
-      world.trace(() -> "nobody can call operator " + slot);
-      world.network.cutInbound(slot);
-    } else {
-      world.trace(() -> "operator " + slot + " is cut off");
-      world.network.cutOff(slot);
     }
   }
 
@@ -294,7 +278,7 @@ public final class FaultPool {
   }
 
   private void loseData(Kind kind, int slot) {
-    if (isRebuilding()) {
+    if (world.isRebuilding()) {
       return;
     }
     world.trace(() -> kind + " at operator " + slot);

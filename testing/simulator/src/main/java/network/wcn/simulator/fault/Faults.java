@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.DiskBudget;
-import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedNode;
@@ -103,11 +102,7 @@ public final class Faults {
       case COMPACTION -> operator.database.compact();
       case FULL_DISKS -> fillDisks(operator, durationNanos);
       case PARTITION -> {
-        if (world.conditions.has(Hazard.ONE_WAY_PARTITIONS)) {
-          world.network.cutInbound(victim);
-        } else {
-          world.network.cutOff(victim);
-        }
+        world.partition(victim);
         world.after(durationNanos, () -> world.network.reconnect(victim));
       }
       case WRONG_CLOCKS -> {
@@ -194,7 +189,7 @@ public final class Faults {
         && away.isEmpty()
         && hasOtherCopies()
         && !mayUndoDeletes(operator)
-        && world.operators.stream().noneMatch(other -> other.database.lacksAnyOf(ShardSet.ALL))) {
+        && !world.isRebuilding()) {
       operator.database.loseData(/* wipesDisk= */ true);
       world.after(durationNanos, () -> startRebuild(operator));
     }

@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 import java.util.function.LongConsumer;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.workload.Workload;
@@ -80,7 +79,7 @@ public final class Mistakes {
   public void makeRandomMistake() {
     world.nodes().forEach(SimulatedNode::upgrade);
     advanceTime.accept(PAUSE_NANOS);
-    if (world.operators.stream().anyMatch(each -> each.database.lacksAnyOf(ShardSet.ALL))) {
+    if (world.isRebuilding()) {
       throw new SimulationException(
           Guarantee.UPGRADES_KEEP_DATA, "a directory is refilled after it has got its identity");
     }

@@ -1,7 +1,6 @@
 package network.wcn.simulator.fault;
 
 import java.util.function.LongConsumer;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
@@ -58,8 +57,6 @@ public final class RandomFaults {
     int waits = 0;
     do {
       world.pass(Recovery.SETTLING_NANOS);
-    } while (waits++ < Recovery.MAX_REBUILD_WAITS
-        && world.operators.stream()
-            .anyMatch(operator -> operator.database.lacksAnyOf(ShardSet.ALL)));
+    } while (waits++ < Recovery.MAX_REBUILD_WAITS && world.isRebuilding());
   }
 }

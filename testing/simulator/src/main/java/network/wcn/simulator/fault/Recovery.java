@@ -1,7 +1,6 @@
 package network.wcn.simulator.fault;
 
 import java.util.Optional;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replication.comparison.ComparisonSchedule;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
@@ -34,7 +33,7 @@ public record Recovery(World world, History history, Workload workload, Faults f
     faults.heal();
     workload.pass(SETTLING_NANOS);
     // Wait for rebuilds: a network need not tolerate two of them plus a full disk.
-    for (int i = 0; i < MAX_REBUILD_WAITS && isRebuilding(); i++) {
+    for (int i = 0; i < MAX_REBUILD_WAITS && world.isRebuilding(); i++) {
       workload.pass(SETTLING_NANOS);
     }
     if (readKind == Scenario.ReadKind.NONE) {
@@ -62,11 +61,6 @@ public record Recovery(World world, History history, Workload workload, Faults f
     if (difference.isPresent()) {
       throw new SimulationException(Guarantee.REPLICAS_BECOME_EQUAL, difference.get());
     }
-  }
-
-  private boolean isRebuilding() {
-    return world.operators.stream()
-        .anyMatch(operator -> operator.database.lacksAnyOf(ShardSet.ALL));
   }
 
   /**

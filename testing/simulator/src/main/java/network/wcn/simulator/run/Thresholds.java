@@ -2,6 +2,7 @@ package network.wcn.simulator.run;
 
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import network.wcn.domain.draft.DraftLimits;
 
 /**
  * The sizes at which the product changes its behaviour. A run draws small ones, so that a map of a
@@ -23,7 +24,13 @@ public record Thresholds(
     long sweepDelayNanos) {
   /** The values of the product, except that the pages hold only four fields. */
   public static final Thresholds DEFAULT =
-      new Thresholds(128, 1_024, 4, 1_024, 4_096, TimeUnit.SECONDS.toNanos(10));
+      new Thresholds(
+          DraftLimits.DEFAULT.rewrittenFields(),
+          DraftLimits.DEFAULT.stepFields(),
+          /* pageEntries= */ 4,
+          /* callsInFlight= */ 1_024,
+          /* cacheSlots= */ 4_096,
+          TimeUnit.SECONDS.toNanos(10));
 
   /** Draws each threshold. No map gets a range write unless {@code hasRangeWrites}. */
   public static Thresholds draw(SplittableRandom random, boolean hasRangeWrites) {

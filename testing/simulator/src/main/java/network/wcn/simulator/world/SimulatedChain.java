@@ -63,7 +63,7 @@ public final class SimulatedChain {
   public static final List<Namespace> NAMESPACES =
       IntStream.range(0, 64).mapToObj(index -> new Namespace(id(0), index)).toList();
 
-  /** The one of them that can be handed over to a key space. */
+  /** The namespace that a run may register in a key space. */
   public static final Namespace OF_KEY_SPACE = NAMESPACES.getLast();
 
   private static final AuthorizedClient GRANT =
@@ -228,7 +228,7 @@ public final class SimulatedChain {
     return reader(/* isOldRelease= */ false);
   }
 
-  /** A node of the release before ignores the finalized release, and key spaces. */
+  /** A node of the previous release ignores finalizing and key spaces. */
   ClusterViewReader reader(boolean isOldRelease) {
     return new ClusterViewReader(
         dataReader(isOldRelease),

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.simulator.run.Conditions;
@@ -207,6 +208,22 @@ public final class World {
     int step = stepCount++;
     conditions.log().steps().accept(step);
     return !conditions.skippedSteps().contains(step);
+  }
+
+  /** Returns whether any database lacks shards. */
+  public boolean isRebuilding() {
+    return operators.stream().anyMatch(operator -> operator.database.lacksAnyOf(ShardSet.ALL));
+  }
+
+  /** Partitions an operator from the others, in one direction if the run has that hazard. */
+  public void partition(int slot) {
+    if (conditions.has(Hazard.ONE_WAY_PARTITIONS)) {
+      trace(() -> "nobody can call operator " + slot);
+      network.cutInbound(slot);
+    } else {
+      trace(() -> "operator " + slot + " is cut off");
+      network.cutOff(slot);
+    }
   }
 
   /** Returns whether an operator runs the release before the finalized one. */
