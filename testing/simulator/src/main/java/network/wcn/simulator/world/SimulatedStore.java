@@ -2,6 +2,7 @@ package network.wcn.simulator.world;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -40,6 +41,10 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   private record Write(RecordKey key, StoredRecord incoming) {}
 
   private final NavigableMap<RecordKey, StoredRecord> synced = new TreeMap<>(RecordOrder.INSTANCE);
+
+  /** The same records, because comparing two keys hashes both, which makes a search slow. */
+  private final Map<RecordKey, StoredRecord> index = new HashMap<>();
+
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
   private final Runnable whenSweepIsListed;
@@ -116,6 +121,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   private void put(RecordKey key, Optional<StoredRecord> record) {
     sizeBytes += sizeOf(key, record) - sizeOf(key, read(key));
     record.ifPresentOrElse(kept -> synced.put(key, kept), () -> synced.remove(key));
+    record.ifPresentOrElse(kept -> index.put(key, kept), () -> index.remove(key));
   }
 
   private static long sizeOf(RecordKey key, Optional<StoredRecord> record) {
@@ -169,7 +175,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   @Override
   public Optional<StoredRecord> read(RecordKey key) {
-    return Optional.ofNullable(synced.get(key));
+    return Optional.ofNullable(index.get(key));
   }
 
   @Override
