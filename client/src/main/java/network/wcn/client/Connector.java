@@ -18,6 +18,7 @@ import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.NodeFailures;
 import network.wcn.client.internal.Nodes;
 import network.wcn.client.internal.cluster.NodeSelection;
+import network.wcn.client.internal.cluster.OldNodeFence;
 import network.wcn.client.internal.cluster.ViewFollower;
 import network.wcn.client.internal.cluster.ViewPoll;
 import network.wcn.client.internal.direct.DirectCalls;
@@ -30,6 +31,7 @@ import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Connects a client to its network. Discovers the nodes through the bootstrap nodes, and passes
@@ -47,6 +49,7 @@ final class Connector implements AutoCloseable {
   private final Optional<DirectCalls> direct;
   private final VerifiedNamespaces verified;
   private final KeySpaceRouter keySpaces;
+  private final OldNodeFence fence;
   private final Ticker ticker = Ticker.system();
 
   /**
@@ -84,6 +87,7 @@ final class Connector implements AutoCloseable {
     this.direct = direct;
     this.verified = verified;
     this.keySpaces = keySpaces;
+    this.fence = new OldNodeFence(transport, verified::isUsed);
   }
 
   /**
@@ -199,6 +203,9 @@ final class Connector implements AutoCloseable {
     keySpaces.follow(view);
     NodeSelection.Selected selected = selection.select(view);
     if (firstSelection.isDone() || selected.problem().isEmpty()) {
+      fence.follow(
+          ReleaseSettings.in(view.settings()),
+          selected.targets().stream().map(ClientNode::peer).toList());
       install(selected.targets());
       direct
           .filter(unused -> selected.isWholeNetwork())
@@ -257,5 +264,6 @@ final class Connector implements AutoCloseable {
   @Override
   public void close() {
     follower.ifPresent(ViewFollower::close);
+    fence.close();
   }
 }

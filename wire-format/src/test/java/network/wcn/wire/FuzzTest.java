@@ -45,6 +45,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
@@ -60,6 +61,7 @@ import network.wcn.wire.encryption.EncryptionMode;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
+import network.wcn.wire.handshake.HandshakeSuffix;
 import network.wcn.wire.handshake.Libp2pCertificate;
 import network.wcn.wire.handshake.Preamble;
 import network.wcn.wire.identity.SecretKey;
@@ -156,6 +158,10 @@ class FuzzTest {
             Preamble.requested(
                 Arrays.copyOf(bytes.toArray(), Preamble.SIZE_BYTES), List.of("Cluster2")),
         List.of(Preamble.encode("Cluster2")));
+    add(
+        "HandshakeSuffix.decode",
+        bytes -> HandshakeSuffix.decode(Api.REPLICA, bytes),
+        List.of(new HandshakeSuffix(true, Optional.of(ReleaseFence.OWN)).encode(Api.REPLICA)));
     Bytes message = Bytes.utf8("message");
     add(
         "SecretKey.verify",

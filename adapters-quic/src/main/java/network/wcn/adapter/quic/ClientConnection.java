@@ -5,17 +5,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.Queue;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.ConnectionStatus;
+import network.wcn.wire.handshake.HandshakeSuffix;
 import network.wcn.wire.handshake.Libp2pCertificate;
 import network.wcn.wire.handshake.Preamble;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
   private State state = State.CONNECTING;
   private @Nullable QuicStream preambleStream;
   private @Nullable SharedClientStream sharedStream;
+  private Optional<Release> peerRelease = Optional.empty();
   private int connectChecks;
   private int silentChecks;
   private boolean isSuspected;
@@ -156,20 +161,22 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
   private void sendPreamble() {
     state = State.ASKING;
     Bytes preamble = Preamble.encode(target().api().wireName());
-    boolean offersSharedStream = transport.settings.sharedStreams();
+    HandshakeSuffix suffix =
+        new HandshakeSuffix(transport.settings.sharedStreams(), Optional.of(ReleaseFence.OWN));
     preambleStream = quic.openStream(new StatusReader());
-    preambleStream.write(
-        new BytesChunk(
-            offersSharedStream ? preamble.concat(Preamble.offerFor(target().api())) : preamble));
+    preambleStream.write(new BytesChunk(preamble.concat(suffix.encode(target().api()))));
   }
 
   /** Handles the status with which the server replied to the preamble. */
-  private void onStatus(ConnectionStatus status, boolean sharesStreams) {
+  private void onStatus(ConnectionStatus status, HandshakeSuffix suffix) {
     if (state != State.ASKING) {
       return;
     }
     switch (status) {
-      case ConnectionStatus.Accepted unused -> onAccepted(sharesStreams);
+      case ConnectionStatus.Accepted unused -> {
+        peerRelease = suffix.release();
+        fenceRefusal().ifPresentOrElse(this::refusePeer, () -> onAccepted(suffix.sharesStream()));
+      }
       case ConnectionStatus.UnsupportedProtocol unused ->
           failHandshake(
               LinkException.Kind.UNSUPPORTED_PROTOCOL, "does not speak our protocol version");
@@ -182,6 +189,22 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
       case ConnectionStatus.Undefined undefined ->
           failHandshake(LinkException.Kind.UNKNOWN_STATUS, "answered status " + undefined.code());
     }
+  }
+
+  /** Closes an accepted connection if a fence refuses it by now. */
+  void applyFences() {
+    if (state == State.ACCEPTED) {
+      fenceRefusal().ifPresent(this::refusePeer);
+    }
+  }
+
+  private Optional<String> fenceRefusal() {
+    return transport.fenceRefusal(target().peer(), target().api(), peerRelease);
+  }
+
+  /** Calls in flight may have taken effect, so this ends like any lost connection. */
+  private void refusePeer(String reason) {
+    failHandshake(LinkException.Kind.CONNECTION, reason);
   }
 
   private void failHandshake(LinkException.Kind kind, String reason) {
@@ -370,7 +393,8 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
 
   /** Reads the status from the first stream and ignores what follows. */
   private final class StatusReader implements QuicStream.Listener {
-    private final byte[] bytes = new byte[ConnectionStatus.SIZE_BYTES + Preamble.OFFER.size()];
+    private final byte[] bytes =
+        new byte[ConnectionStatus.SIZE_BYTES + HandshakeSuffix.MAX_SIZE_BYTES];
     private int bytesRead;
 
     @Override
@@ -382,7 +406,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
         byte[] following = Arrays.copyOfRange(bytes, ConnectionStatus.SIZE_BYTES, bytesRead);
         onStatus(
             ConnectionStatus.of(ByteBuffer.wrap(bytes).getInt()),
-            Bytes.wrap(following).equals(Preamble.offerFor(target().api())));
+            HandshakeSuffix.decode(target().api(), Bytes.wrap(following)));
       }
     }
 

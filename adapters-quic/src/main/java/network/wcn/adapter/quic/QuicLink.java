@@ -100,6 +100,16 @@ final class QuicLink implements RpcLink {
     transport.run(loop, this::connect);
   }
 
+  /** Ends the connection if a fence refuses it. May be called from any thread. */
+  void applyFences() {
+    loop.stack()
+        .execute(() -> {
+          if (currentConnection != null) {
+            currentConnection.applyFences();
+          }
+        });
+  }
+
   /** Connects now, unless there is a connection or an attempt already. */
   private void connect() {
     if (!isClosed && currentConnection == null) {

@@ -168,6 +168,11 @@ final class QuicServer implements RpcServer, QuicStack.Acceptor {
     LOG.log(Level.DEBUG, "refused a connection from {0}: {1}, {2}", address, reason, detail);
   }
 
+  /** Closes the connections that a fence refuses. May be called from any thread. */
+  void applyFences() {
+    loops.forEach(loop -> loop.stack().execute(loop::applyFences));
+  }
+
   void onConnectionClosed(ServerConnection connection) {
     synchronized (limits) {
       limits.closed(connection.address, connection.peerClass);

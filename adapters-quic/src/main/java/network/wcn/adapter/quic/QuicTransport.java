@@ -3,15 +3,21 @@ package network.wcn.adapter.quic;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.release.Release;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.PeerClass;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -46,6 +52,7 @@ public final class QuicTransport implements RpcTransport {
   /** The close action of each open server and link. */
   private final Map<Object, Runnable> closeActions = new ConcurrentHashMap<>();
 
+  private final Set<PeerFence> fences = new CopyOnWriteArraySet<>();
   private final AtomicBoolean isClosed = new AtomicBoolean();
 
   /**
@@ -119,6 +126,30 @@ public final class QuicTransport implements RpcTransport {
         link.connectSoon();
       }
     }
+  }
+
+  @Override
+  public void addFence(PeerFence fence) {
+    fences.add(fence);
+    for (Object resource : closeActions.keySet()) {
+      if (resource instanceof QuicLink link) {
+        link.applyFences();
+      } else if (resource instanceof QuicServer server) {
+        server.applyFences();
+      }
+    }
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    fences.remove(fence);
+  }
+
+  /** Returns why a fence refuses a connection, if one does. */
+  Optional<String> fenceRefusal(PeerId peer, Api api, Optional<Release> announced) {
+    return fences.stream()
+        .flatMap(fence -> fence.refusal(peer, api, announced).stream())
+        .findFirst();
   }
 
   /** Unregisters a server or link that was closed. */

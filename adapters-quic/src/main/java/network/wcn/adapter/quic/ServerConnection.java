@@ -12,6 +12,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.memory.MemoryBreaker;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.rpc.Admission;
@@ -21,6 +23,7 @@ import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.handshake.ConnectionStatus;
+import network.wcn.wire.handshake.HandshakeSuffix;
 import network.wcn.wire.handshake.Libp2pCertificate;
 import network.wcn.wire.handshake.Preamble;
 import network.wcn.wire.storage.ErrorResponses;
@@ -71,6 +74,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   private CallMetrics[] metricsByMethod;
   PeerUsage usage;
   boolean sharesStreams;
+  private Optional<Release> peerRelease = Optional.empty();
   private int openStreams;
 
   ServerConnection(
@@ -208,7 +212,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   }
 
   /** Handles the client's complete preamble: finds the API, and accepts or refuses the client. */
-  private void onPreamble(QuicStream preamble, byte[] bytes, Bytes sharedStreamOffer) {
+  private void onPreamble(QuicStream preamble, byte[] bytes, Bytes following) {
     if (state != State.PREAMBLE) {
       return;
     }
@@ -220,11 +224,13 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       return;
     }
     service = requestedService;
-    switch (requestedService.admit(peer, address)) {
+    HandshakeSuffix suffix = HandshakeSuffix.decode(service.api(), following);
+    peerRelease = suffix.release();
+    switch (admit()) {
       case Admission.Accepted accepted -> {
         if (server.admitIdentified(address, accepted.peerClass())) {
           handler = accepted.handler().orElse(requestedService);
-          accept(preamble, accepted.peerClass(), sharedStreamOffer);
+          accept(preamble, accepted.peerClass(), suffix.sharesStream());
         } else {
           state = State.REFUSED;
           close();
@@ -235,20 +241,42 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     }
   }
 
-  private void accept(QuicStream preamble, PeerClass acceptedClass, Bytes sharedStreamOffer) {
+  private Admission admit() {
+    Admission admission = service.admit(peer, address);
+    if (admission instanceof Admission.Accepted && isFencedOut()) {
+      markRefused("release", peer);
+      return Admission.UNAUTHORIZED;
+    }
+    return admission;
+  }
+
+  private boolean isFencedOut() {
+    return server.transport.fenceRefusal(peer, service.api(), peerRelease).isPresent();
+  }
+
+  /** Closes an accepted connection if a fence refuses it by now. */
+  void applyFences() {
+    if (state == State.ACCEPTED && isFencedOut()) {
+      close();
+    }
+  }
+
+  private void accept(QuicStream preamble, PeerClass acceptedClass, boolean offersSharedStream) {
     state = State.ACCEPTED;
     peerClass = Optional.of(acceptedClass);
     deadlines().remove(this);
     sharesStreams =
-        sharedStreamOffer.equals(Preamble.offerFor(service.api()))
+        offersSharedStream
             && mayShareStream(acceptedClass)
             && server.transport.settings.sharedStreams();
     metricsByMethod =
         server.transport.metrics.inboundCalls(
             server.settings.name(), addressLabel(), service.api());
     usage = server.newUsage(acceptedClass, deadlines(), this::onPeerNotReading);
-    Bytes answer = sharesStreams ? sharedStreamOffer : Bytes.empty();
-    send(preamble, new ConnectionStatus.Accepted(), answer);
+    // A peer that has announced no release does not expect ours.
+    HandshakeSuffix answer =
+        new HandshakeSuffix(sharesStreams, peerRelease.map(unused -> ReleaseFence.OWN));
+    send(preamble, new ConnectionStatus.Accepted(), answer.encode(service.api()));
     earlyStreams.forEach(this::begin);
     earlyStreams.clear();
     if (acceptedClass == PeerClass.NODE) {
@@ -306,7 +334,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
   /** Reads the preamble from the first stream and ignores what follows. */
   private final class PreambleReader implements QuicStream.Listener {
     private final QuicStream stream;
-    private final byte[] bytes = new byte[Preamble.SIZE_BYTES + Preamble.OFFER.size()];
+    private final byte[] bytes = new byte[Preamble.SIZE_BYTES + HandshakeSuffix.MAX_SIZE_BYTES];
     private int bytesRead;
     private boolean isChecked;
 

@@ -36,6 +36,10 @@ final class ServerLoop {
     connections.remove(connection);
   }
 
+  void applyFences() {
+    List.copyOf(connections).forEach(ServerConnection::applyFences);
+  }
+
   void closeAll() {
     List.copyOf(connections).forEach(ServerConnection::close);
   }

@@ -11,6 +11,9 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageRequest;
 
 /**
  * Decides what other nodes may ask of a replica. A peer that the contract does not list as a node
@@ -19,6 +22,7 @@ import network.wcn.domain.operation.Refusal;
  * <pre>
  *  request                   allowed for
  *  read or write a record    every node, with a currently accepted keyspace version
+ *  use a key space's records nobody; while it is being registered, reads only
  *  forward such a request    the same nodes, to any operator
  *  write the nodes' records  nobody: they hold this operator's migration progress
  *  copy shards               during a migration every node, once copying has begun;
@@ -51,6 +55,23 @@ public final class NodeRights {
         keyspaceVersion.isPresent()
             && view.schedule().acceptsOperation(keyspaceVersion.getAsLong(), nowUnixNanos);
     return isAccepted ? Optional.empty() : Optional.of(Refusal.keyspaceVersionMismatch());
+  }
+
+  /**
+   * Returns why a replica refuses a request in a namespace of a key space. The coordinator checks
+   * that too, but its view may be outdated. While a registration is pending, reads may still repair
+   * what they find.
+   */
+  public static Optional<Refusal> refusalInKeySpace(ClusterView view, StorageRequest request) {
+    boolean isPartOfRead =
+        switch (ReplicaMessages.fromWire(request).orElse(null)) {
+          case ReplicaRequest.Read unused -> true;
+          case ReplicaRequest.ReadKey unused -> true;
+          case ReplicaRequest.ListKeys unused -> true;
+          case ReplicaRequest.Repair unused -> true;
+          case null, default -> false;
+        };
+    return view.keySpaces().refusalOf(request.operation().namespace(), isPartOfRead);
   }
 
   /**

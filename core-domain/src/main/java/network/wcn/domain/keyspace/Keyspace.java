@@ -139,7 +139,7 @@ public final class Keyspace {
    * Returns how many more operators, whichever they are, may fail with every shard keeping its
    * quorum. Negative if a shard has none already.
    */
-  int spareReplicas(IntPredicate isDown) {
+  public int spareReplicas(IntPredicate isDown) {
     int[] shardsByReplicasUp = shardsByReplicasUp(isDown);
     int fewestUp = 0;
     while (shardsByReplicasUp[fewestUp] == 0) {

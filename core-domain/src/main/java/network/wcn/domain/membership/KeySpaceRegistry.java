@@ -75,8 +75,13 @@ public record KeySpaceRegistry(List<Entry> entries) {
 
   /** Returns why the parent must not run {@code operation}, or empty if it may. */
   public Optional<Refusal> refusalOf(Operation operation) {
-    return find(operation.namespace())
-        .filter(entry -> !entry.isPending() || !isRead(operation))
+    return refusalOf(operation.namespace(), isRead(operation));
+  }
+
+  /** Returns why the parent must not read or write in {@code namespace}, or empty if it may. */
+  public Optional<Refusal> refusalOf(Namespace namespace, boolean isRead) {
+    return find(namespace)
+        .filter(entry -> !entry.isPending() || !isRead)
         .map(entry ->
             (entry.isPending() ? Refusal.Kind.KEY_SPACE_PENDING : Refusal.Kind.IN_KEY_SPACE)
                 .refusal());

@@ -30,6 +30,16 @@ public interface RpcTransport extends AutoCloseable {
     return dial(target, settings);
   }
 
+  /**
+   * Applies {@code fence} to all connections in both directions, and closes those that it refuses.
+   * Call this again with the same fence whenever it has become stricter. The default does nothing,
+   * which is right only if all peers run in this process.
+   */
+  default void addFence(PeerFence fence) {}
+
+  /** Stops applying {@code fence}. */
+  default void removeFence(PeerFence fence) {}
+
   /** Closes every server and link; a second call does nothing. */
   @Override
   void close();

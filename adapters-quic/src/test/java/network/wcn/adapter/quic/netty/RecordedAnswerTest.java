@@ -28,6 +28,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.tck.rpc.RecordedOutcome;
 import network.wcn.tck.rpc.RpcFixture;
 import network.wcn.wire.handshake.FrameHeader;
+import network.wcn.wire.handshake.HandshakeSuffix;
 import network.wcn.wire.handshake.IssuedCertificate;
 import network.wcn.wire.handshake.Preamble;
 import network.wcn.wire.identity.SecretKey;
@@ -57,7 +58,9 @@ class RecordedAnswerTest extends RpcFixture {
       QuicStack.ServerSocket socket = server.listen(0, parameters, new Acceptor());
       RpcLink link = client.dial(target(socket.port()), patientLink());
       assertTrue(link.awaitOpen(in(LONG)));
-      assertEquals(Preamble.encode(Api.DATABASE.wireName()), asked.take());
+      // The reference ignores what follows the preamble.
+      assertEquals(
+          Preamble.encode(Api.DATABASE.wireName()), asked.take().slice(0, Preamble.SIZE_BYTES));
       for (JsonNode recorded : RecordedConversationTest.calls(11).toList()) {
         assertConversation(recorded, link);
       }
@@ -119,7 +122,8 @@ class RecordedAnswerTest extends RpcFixture {
     @Override
     public void received(ByteBuffer in) {
       heard = heard.concat(Bytes.of(in));
-      if (stream.id() == 0 && heard.size() == Preamble.SIZE_BYTES) {
+      if (stream.id() == 0
+          && heard.size() == Preamble.SIZE_BYTES + HandshakeSuffix.MAX_SIZE_BYTES) {
         asked.add(heard);
         stream.write(new BytesChunk(Bytes.fromHex("00000000")));
       }

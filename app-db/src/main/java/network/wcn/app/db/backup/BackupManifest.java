@@ -20,9 +20,15 @@ import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.instance.DirectoryOwner;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.backup.StoreEngine;
 
-/** Lists what a backup contains, so that a restore notices damage. Stored within the backup. */
+/**
+ * Lists what a backup contains, so that a restore notices damage. Stored within the backup.
+ *
+ * @param finalized the oldest release that may restore the backup
+ */
 public record BackupManifest(
     String engine,
     int engineFormat,
@@ -30,9 +36,12 @@ public record BackupManifest(
     String writer,
     RecordCounts counts,
     List<Entry> files,
-    Optional<DirectoryOwner> owner) {
-  /** The format version that this release writes, and the newest that it can read. */
-  private static final int FORMAT = 1;
+    Optional<DirectoryOwner> owner,
+    Optional<Release> finalized) {
+  private static final int UNMARKED_FORMAT = 1;
+
+  /** The newest format. It names the finalized release, and releases before 0.8.0 refuse it. */
+  private static final int FORMAT = 2;
 
   private static final int BUFFER_BYTES = 256 << 10;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -76,15 +85,22 @@ public record BackupManifest(
         writer,
         counts,
         List.of(),
+        Optional.empty(),
         Optional.empty());
   }
 
   BackupManifest withFiles(List<Entry> entries) {
-    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, entries, owner);
+    return new BackupManifest(
+        engine, engineFormat, createdAt, writer, counts, entries, owner, finalized);
   }
 
   BackupManifest withOwner(Optional<DirectoryOwner> next) {
-    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, files, next);
+    return new BackupManifest(
+        engine, engineFormat, createdAt, writer, counts, files, next, finalized);
+  }
+
+  BackupManifest withFinalized(Optional<Release> next) {
+    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, files, owner, next);
   }
 
   public long sizeBytes() {
@@ -93,7 +109,8 @@ public record BackupManifest(
 
   Bytes encode() {
     ObjectNode root = JSON.createObjectNode();
-    root.put("format", FORMAT);
+    root.put("format", finalized.isPresent() ? FORMAT : UNMARKED_FORMAT);
+    finalized.ifPresent(release -> root.put("finalized", release.toString()));
     root.put("engine", engine);
     root.put("engine_format", engineFormat);
     root.put("created_at", createdAt.toString());
@@ -124,6 +141,13 @@ public record BackupManifest(
         throw BackupException.invalid(
             "the backup has format " + format + ", but this release reads formats up to " + FORMAT);
       }
+      Optional<Release> finalized =
+          format == FORMAT
+              ? Optional.of(Release.parse(root.required("finalized").asText()))
+              : Optional.empty();
+      if (finalized.filter(ReleaseFence.OWN::isBefore).isPresent()) {
+        throw BackupException.invalid("the backup needs release " + finalized.get() + " or later");
+      }
       List<Entry> files = new ArrayList<>();
       for (JsonNode file : root.required("files")) {
         files.add(
@@ -139,7 +163,8 @@ public record BackupManifest(
           root.required("writer").asText(),
           new RecordCounts(root.required("singles").asLong(), root.required("fields").asLong()),
           files,
-          IdentityFile.ownerIn(root));
+          IdentityFile.ownerIn(root),
+          finalized);
     } catch (IOException | IllegalArgumentException | DateTimeException e) {
       throw BackupException.invalid("the manifest cannot be read: " + e.getMessage());
     }

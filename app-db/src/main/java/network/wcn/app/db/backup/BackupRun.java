@@ -13,6 +13,7 @@ import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.IdentityFile;
+import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.keyspace.ShardId;
@@ -159,6 +160,7 @@ final class BackupRun {
       requireRoom(database, store.copyBytes(), "the temporary copy for a backup");
       progress.begin("Taking a snapshot", 0);
       store.copyTo(copy);
+      ReleaseMark.copy(database, copy);
       progress.begin("Checking the records", ShardId.COUNT);
       RecordCounts counts = RecordCounts.of(engine.examine(copy), pace, this::onRecordChecked);
       // Prune only after the check, so that a corrupt database never causes a good backup to be
@@ -172,7 +174,8 @@ final class BackupRun {
           .write(
               copy,
               BackupManifest.of(engine, row.createdAt(), counts)
-                  .withOwner(new IdentityFile(database).owner()),
+                  .withOwner(new IdentityFile(database).owner())
+                  .withFinalized(ReleaseMark.of(copy)),
               partial);
       long size = Files.size(partial);
       Files.move(partial, backupDirectory.pathOf(row), StandardCopyOption.ATOMIC_MOVE);

@@ -11,6 +11,7 @@ import java.util.Set;
 import network.wcn.app.db.settings.StorageSettings;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestoreTarget;
 import network.wcn.port.backup.CopyableStore;
@@ -138,6 +139,7 @@ public final class Salvage {
     }
     FileTree.sync(reportIn(directory));
     MissingShardsFile.mark(directory);
+    ReleaseMark.copy(database, directory);
     return report;
   }
 

@@ -29,6 +29,7 @@ import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.service.metrics.EngineMetrics;
 import network.wcn.app.db.service.request.GuardedService;
 import network.wcn.app.db.service.request.InstanceGuard;
+import network.wcn.app.db.service.request.OldCallerFence;
 import network.wcn.app.db.service.request.ReaderThreads;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
@@ -142,6 +143,7 @@ public final class DatabaseServer {
         "wcn_db_finalized_release",
         () -> finalized.releases().finalized().map(Release::number).orElse(0));
     space = Optional.of(parts.store().space());
+    finalized.restoreMark();
     metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
     parts.gc().tick();
     parts.gc().exportTo(metrics);
@@ -166,6 +168,9 @@ public final class DatabaseServer {
   }
 
   private void serve(DatabaseParts parts, ServedPorts ports) {
+    OldCallerFence fence = new OldCallerFence(parts.transport(), parts.finalized());
+    fence.refresh();
+    parts.health().runEverySecond(fence::refresh);
     // Creating the service starts it.
     SwitchService _ = parts.switchService();
     GuardedService requests = parts.requests();

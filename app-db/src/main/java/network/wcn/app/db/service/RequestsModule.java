@@ -102,6 +102,7 @@ final class RequestsModule {
       RestorableStore store,
       GroupCommitter committer,
       RpcTransport transport,
+      FinalizedFile finalized,
       OriginFile origin,
       WallClock clock,
       Ticker ticker) {
@@ -110,6 +111,7 @@ final class RequestsModule {
         new LocalDatabase(store, directory, records -> committer.submitAll(records).join()),
         address -> new RemoteDatabase(transport, address, clock, ticker),
         origin::add,
+        finalized::ofNetwork,
         LiveSwitch.Settings.of(DatabaseService.TIME_LIMIT),
         clock);
   }

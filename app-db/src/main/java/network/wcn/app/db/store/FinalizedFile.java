@@ -2,6 +2,7 @@ package network.wcn.app.db.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +11,7 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.TooOldException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.release.ServerReleases;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -19,7 +21,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Persists the finalized release, which determines the storage formats that a database may write.
  * The file {@code FINALIZED} holds JSON such as {@code {"format":1,"release":"0.7.0"}}. Earlier
- * releases have to read the file, so fields may be added but none may change. Thread-safe.
+ * releases have to read the file, so fields may be added but none may change. The field {@code
+ * network} is the release that the whole network has finalized, and not only this operator. The
+ * directory also gets a {@link ReleaseMark}. Thread-safe.
  */
 public final class FinalizedFile {
   private static final String NAME = "FINALIZED";
@@ -29,6 +33,7 @@ public final class FinalizedFile {
 
   private final Path directory;
   private volatile ServerReleases releases;
+  private volatile Optional<Release> ofNetwork;
 
   /**
    * Reads the file. Call this before the engine opens the directory.
@@ -37,16 +42,23 @@ public final class FinalizedFile {
    */
   public FinalizedFile(Path directory, Release installed) {
     this.directory = directory;
-    this.releases = requireNotTooOld(new ServerReleases(installed, read(directory.resolve(NAME))));
+    Optional<Saved> saved = read(directory.resolve(NAME));
+    this.releases = requireNotTooOld(new ServerReleases(installed, saved.map(Saved::release)));
+    this.ofNetwork = saved.flatMap(Saved::ofNetwork);
   }
 
-  private static Optional<Release> read(Path file) {
+  private record Saved(Release release, Optional<Release> ofNetwork) {}
+
+  private static Optional<Saved> read(Path file) {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
       JsonNode json = JSON.readTree(file.toFile());
-      return Optional.of(Release.parse(json.required("release").asText()));
+      return Optional.of(
+          new Saved(
+              Release.parse(json.required("release").asText()),
+              Optional.ofNullable(json.get("network")).map(JsonNode::asText).map(Release::parse)));
     } catch (IOException | IllegalArgumentException e) {
       log.atWarn()
           .addKeyValue("file", file)
@@ -68,23 +80,66 @@ public final class FinalizedFile {
   }
 
   /**
+   * Returns the release that the whole network has finalized, as this database's nodes report it.
+   */
+  public Optional<Release> ofNetwork() {
+    return ofNetwork;
+  }
+
+  /** Returns whether {@link #adoptFromNetwork} would change anything. */
+  public boolean isNewToNetwork(Release release) {
+    return ofNetwork.map(known -> known.isBefore(release)).orElse(true);
+  }
+
+  /** Like {@link #finalizeAt}, for a release that the whole network has finalized. */
+  public synchronized void adoptFromNetwork(Release release) {
+    if (isNewToNetwork(release)) {
+      save(releases.finalizing(release), Optional.of(release));
+    }
+  }
+
+  /** Marks the open directory again, in case its FORMAT file was put back from an older copy. */
+  public synchronized void restoreMark() {
+    try {
+      mark(releases);
+    } catch (IOException e) {
+      log.atWarn().setCause(e).log("Could not mark the directory as finalized");
+    }
+  }
+
+  private void mark(ServerReleases next) throws IOException {
+    Optional<Release> mark = new ReleaseFence(next.finalized()).mark();
+    if (mark.isPresent()) {
+      ReleaseMark.raise(directory, mark.get());
+    }
+  }
+
+  /**
    * Records that {@code release} is finalized. This takes effect only once the file is saved.
    *
    * @throws TooOldException if this server runs an earlier release; nothing is saved then
    */
   public synchronized void finalizeAt(Release release) {
-    ServerReleases next = requireNotTooOld(releases.finalizing(release));
+    ServerReleases next = releases.finalizing(release);
+    if (!next.equals(releases)) {
+      save(next, ofNetwork);
+    }
+  }
+
+  private void save(ServerReleases next, Optional<Release> nextOfNetwork) {
+    requireNotTooOld(next);
     // A directory that was emptied must stay empty, or the engine would refuse to open it.
-    if (next.equals(releases) || !Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
+    if (!Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
       return;
     }
     String finalized = next.finalized().orElseThrow().toString();
+    ObjectNode json = JSON.createObjectNode().put("format", FORMAT).put("release", finalized);
+    nextOfNetwork.ifPresent(release -> json.put("network", release.toString()));
     try {
-      FileTree.replace(
-          directory.resolve(NAME),
-          Bytes.utf8(
-              JSON.createObjectNode().put("format", FORMAT).put("release", finalized) + "\n"));
+      mark(next);
+      FileTree.replace(directory.resolve(NAME), Bytes.utf8(json + "\n"));
       releases = next;
+      ofNetwork = nextOfNetwork;
       log.atInfo().addKeyValue("release", finalized).log("The release is finalized");
     } catch (IOException e) {
       log.atDebug().setCause(e).log("Could not save the finalized release");

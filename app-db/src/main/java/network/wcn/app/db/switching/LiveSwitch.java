@@ -10,7 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.switching.SwitchState;
@@ -39,6 +41,7 @@ public final class LiveSwitch implements AutoCloseable {
   private final LocalDatabase local;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
   private final Consumer<ReferenceOrigin> onImport;
+  private final Supplier<Optional<Release>> finalizedByNetwork;
   private final Settings settings;
   private final WallClock clock;
 
@@ -93,8 +96,10 @@ public final class LiveSwitch implements AutoCloseable {
       LocalDatabase local,
       Function<DatabaseAddress, RemoteDatabase> dialer,
       Consumer<ReferenceOrigin> onImport,
+      Supplier<Optional<Release>> finalizedByNetwork,
       Settings settings,
       WallClock clock) {
+    this.finalizedByNetwork = finalizedByNetwork;
     this.directory = directory;
     this.local = local;
     this.dialer = dialer;
@@ -177,6 +182,17 @@ public final class LiveSwitch implements AutoCloseable {
     return new CopyException(CopyException.Kind.WRONG_STEP, why);
   }
 
+  /** The reference would drop or misread the records that a finalized network writes. */
+  private void requireReferenceAllowed() {
+    Optional<Release> finalized = finalizedByNetwork.get();
+    if (finalized.isPresent()) {
+      throw new CopyException(
+          CopyException.Kind.REFUSED,
+          "the network has finalized release %s, so the reference cannot serve in it. Nothing was changed"
+              .formatted(finalized.get()));
+    }
+  }
+
   private void prepare(Direction direction, String address) {
     Session before = session;
     SwitchState prepared = new SwitchState(direction, Phase.PREPARED);
@@ -186,6 +202,7 @@ public final class LiveSwitch implements AutoCloseable {
       throw wrongStep("another switch is under way; see \"wcn db switch status\"");
     }
     if (direction == Direction.TO_REFERENCE) {
+      requireReferenceAllowed();
       local.requireComplete();
     } else if (underWay.isEmpty() && (local.checkpoint().isPresent() || local.hasClientRecords())) {
       throw DatabaseCopy.wrongTarget(local, "is not empty");
@@ -235,6 +252,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (prepared.file().isImport()) {
       local.clear();
     } else {
+      requireReferenceAllowed();
       local.requireComplete();
       requireEmpty(prepared.reference());
     }

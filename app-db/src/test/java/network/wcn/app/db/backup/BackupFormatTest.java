@@ -1,5 +1,6 @@
 package network.wcn.app.db.backup;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -46,6 +47,7 @@ class BackupFormatTest {
           "0.1.0",
           new RecordCounts(3, 4),
           List.of(),
+          Optional.empty(),
           Optional.empty());
 
   private static byte @Nullable [] encrypted;
@@ -226,10 +228,10 @@ class BackupFormatTest {
   @Test
   void aNewerFormatIsRefusedByItsNumber() throws IOException {
     Path dump = directory.resolve("newer.dump");
-    Files.write(dump, zipped(Map.of("manifest.json", Bytes.utf8("{\"format\": 2}"))));
+    Files.write(dump, zipped(Map.of("manifest.json", Bytes.utf8("{\"format\": 3}"))));
     BackupException fault = assertThrows(BackupException.class, () -> extract(dump));
     assertEquals(
-        "the backup has format 2, but this release reads formats up to 1", fault.getMessage());
+        "the backup has format 3, but this release reads formats up to 2", fault.getMessage());
   }
 
   @Test
@@ -292,5 +294,15 @@ class BackupFormatTest {
         assertThrows(BackupException.class, () -> BackupSecret.read(directory.resolve("no")))
             .problem());
     assertEquals("<redacted>", SECRET.toString());
+  }
+
+  @Test
+  void aBackupThatIsFinalizedAtALaterReleaseIsRefused() throws IOException {
+    Path dump = directory.resolve("later.dump");
+    Files.write(
+        dump,
+        zipped(Map.of("manifest.json", Bytes.utf8("{\"format\": 2, \"finalized\": \"99.0.0\"}"))));
+
+    assertThatThrownBy(() -> extract(dump)).hasMessageContaining("needs release 99.0.0");
   }
 }

@@ -1,6 +1,7 @@
 package network.wcn.app.db.backup;
 
 import static network.wcn.tck.storage.StoreAssertions.recordsOf;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,10 +18,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.maintenance.BackupRow;
 import network.wcn.domain.maintenance.DatabaseBackupProblem;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
 import network.wcn.port.backup.StoreEngine;
@@ -349,6 +353,29 @@ class RestoreIT extends BackupFixture {
           DatabaseBackupProblem.INVALID_DUMP_FILE,
           () -> backups.restore(store, Optional.of("folder.dump")));
       backups.restore(store, Optional.of(dump.toString()));
+    }
+  }
+
+  @Test
+  void theMarkOfAFinalizedDirectoryIsInItsBackupsAndSurvivesARestore() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      shop.fill(10, "old", 1);
+      BackupRow unmarked = backups.backUp(shop.store);
+      new FinalizedFile(shop.database, ReleaseFence.OWN).finalizeAt(ReleaseFence.OWN);
+      shop.clockSeconds.incrementAndGet();
+      BackupRow marked = backups.backUp(shop.store);
+
+      Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
+      BackupManifest manifest =
+          new DatabaseBackupReader(List.of())
+              .extract(shop.dumpDirectory.resolve(marked.fileName()), unpacked);
+      backups.restore(Optional.of(shop.store), nameOf(unmarked));
+
+      assertThat(manifest.encode().toUtf8()).contains("\"format\":2");
+      assertThat(ReleaseMark.of(unpacked)).contains(ReleaseFence.OWN);
+      assertThat(ReleaseMark.of(shop.database)).contains(ReleaseFence.OWN);
+      assertEquals("old", shop.valueOf(3));
     }
   }
 }

@@ -72,4 +72,37 @@ class FinalizedFileTest {
 
     assertThat(directory.resolve("FINALIZED")).hasSameBinaryContentAs(FORMAT_1);
   }
+
+  @Test
+  void theDirectoryIsMarkedOnceNoReleaseThatRefusesMarksMayOpenIt() {
+    FinalizedFile file = new FinalizedFile(directory, NEW);
+
+    file.finalizeAt(OLD);
+    assertThat(directory.resolve("FORMAT")).hasContent("rocksdb 1");
+    file.finalizeAt(NEW);
+    assertThat(directory.resolve("FORMAT")).hasContent("rocksdb 1 (needs release 0.8.0 or later)");
+  }
+
+  @Test
+  void aMarkThatWasLostIsRestored() throws IOException {
+    new FinalizedFile(directory, NEW).finalizeAt(NEW);
+    makeADatabase();
+
+    new FinalizedFile(directory, NEW).restoreMark();
+
+    assertThat(ReleaseMark.of(directory)).contains(NEW);
+  }
+
+  @Test
+  void theNetworksReleaseIsKeptApartFromTheOperators() {
+    FinalizedFile file = new FinalizedFile(directory, NEW);
+    file.finalizeAt(NEW);
+    assertThat(file.ofNetwork()).isEmpty();
+
+    file.adoptFromNetwork(OLD);
+
+    FinalizedFile reopened = new FinalizedFile(directory, NEW);
+    assertThat(reopened.ofNetwork()).contains(OLD);
+    assertThat(reopened.releases().finalized()).contains(NEW);
+  }
 }

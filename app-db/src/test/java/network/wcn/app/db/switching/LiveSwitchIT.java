@@ -6,6 +6,8 @@ import static network.wcn.app.db.switching.Mailboxes.live;
 import static network.wcn.app.db.switching.Mailboxes.value;
 import static network.wcn.app.db.switching.Mailboxes.version;
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -30,6 +32,8 @@ import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.SwitchState.Phase;
 import network.wcn.harness.Extended;
@@ -58,6 +62,7 @@ class LiveSwitchIT {
   @TempDir private Path directory;
   private RestorableStore store;
   private LiveSwitch live;
+  private Optional<Release> finalized = Optional.empty();
   private volatile ReferenceOrigin origin = ReferenceOrigin.NONE;
 
   @BeforeEach
@@ -76,6 +81,7 @@ class LiveSwitchIT {
             new LocalDatabase(store, directory),
             address -> new RemoteDatabase(transport, address, WallClock.system(), Ticker.system()),
             imported -> origin = imported,
+            () -> finalized,
             new LiveSwitch.Settings(8_192, Duration.ofMillis(1), Duration.ZERO),
             WallClock.system());
     started.resume();
@@ -300,5 +306,13 @@ class LiveSwitchIT {
         () -> requests.ask(new SwitchRequest(Action.COPY), Duration.ZERO, Ticker.system()));
 
     assertEquals(before, FileTree.namesIn(directory));
+  }
+
+  @Test
+  void theReferenceCannotReturnToAFinalizedNetwork() {
+    finalized = Optional.of(ReleaseFence.OWN);
+
+    assertThatThrownBy(ask(Action.TO)::orThrow).hasMessageContaining("has finalized release");
+    assertThat(live.isUnderWay()).isFalse();
   }
 }

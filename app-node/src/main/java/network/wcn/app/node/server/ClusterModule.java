@@ -21,12 +21,15 @@ import network.wcn.app.node.service.membership.NodeInspector;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.app.node.service.release.OldPeerFence;
+import network.wcn.app.node.service.release.ReleaseInquiry;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 
@@ -70,6 +73,24 @@ abstract class ClusterModule {
       DisputedNodes disputes) {
     return lifecycle.closing(
         "cluster", adapters.track(contract, view -> inspector.fetchViews(view, disputes::nodesOf)));
+  }
+
+  @Provides
+  @Singleton
+  static OldPeerFence fence(
+      PeerId self,
+      RpcTransport transport,
+      NodeInspector inspector,
+      ViewSource views,
+      Ticker ticker,
+      PrometheusMetrics metrics) {
+    return new OldPeerFence(
+        self,
+        transport,
+        new ReleaseInquiry(inspector, views),
+        task -> Thread.ofVirtual().name("release-inquiry").start(FatalErrors.reporting(task)),
+        ticker,
+        metrics);
   }
 
   @Provides

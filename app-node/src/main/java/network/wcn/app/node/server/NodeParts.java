@@ -21,6 +21,7 @@ import network.wcn.app.node.service.membership.ClusterService;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.OwnOperator;
+import network.wcn.app.node.service.release.OldPeerFence;
 import network.wcn.app.node.service.release.ReleaseMonitor;
 import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.rewards.RewardsPoller;
@@ -80,6 +81,8 @@ interface NodeParts {
   RepairService repair();
 
   ReleaseMonitor releases();
+
+  OldPeerFence fence();
 
   CoordinatorService coordinator();
 

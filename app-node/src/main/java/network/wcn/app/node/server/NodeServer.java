@@ -18,6 +18,7 @@ import network.wcn.app.node.service.instance.ListedAddressGuard;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
+import network.wcn.app.node.service.release.OldPeerFence;
 import network.wcn.app.node.service.repair.RepairPage;
 import network.wcn.app.node.service.status.HttpPages;
 import network.wcn.app.node.service.status.RebuildWaitGauges;
@@ -73,6 +74,8 @@ public final class NodeServer {
     ClusterTracker tracker = parts.tracker();
     parts.releases().start(tracker, EntryPoint::fail);
     parts.releases().export(metrics);
+    OldPeerFence fence = parts.fence();
+    tracker.follow((view, _) -> fence.follow(view.releases()));
     parts.keyGuard().check(tracker);
     DisputedNodes disputes = parts.disputes();
     ClusterLinks links = parts.links();

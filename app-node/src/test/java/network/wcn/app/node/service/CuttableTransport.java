@@ -13,6 +13,7 @@ import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -28,6 +29,16 @@ import network.wcn.port.time.Deadline;
  */
 record CuttableTransport(RpcTransport real, Set<PeerId> cut, Set<PeerId> withoutDirectApi)
     implements RpcTransport {
+  @Override
+  public void addFence(PeerFence fence) {
+    real.addFence(fence);
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    real.removeFence(fence);
+  }
+
   @Override
   public RpcServer serve(ServerSettings settings, List<RpcService> services) {
     return real.serve(settings, services);

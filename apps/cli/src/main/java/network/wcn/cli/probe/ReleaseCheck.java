@@ -3,13 +3,14 @@ package network.wcn.cli.probe;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.membership.ContractView;
-import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseRequirement;
@@ -62,7 +63,10 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
       throw new CommandException(
           "cannot check which releases the nodes run: the cluster key is not confirmed");
     }
-    failIfAny(ListedNodes.ask(session, slots, this::ask), purpose);
+    Set<Integer> skippedSlots = ConcurrentHashMap.newKeySet();
+    failIfAny(
+        ListedNodes.ask(session, slots, (probe, node) -> ask(probe, node, skippedSlots)), purpose);
+    requireFewSkipped(session.view(), skippedSlots);
   }
 
   /**
@@ -70,13 +74,29 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
    * the requirement.
    */
   public void require(ContractView view, List<NodeOperator> operators, String purpose) {
-    failIfAny(problems(view, operators), purpose);
+    Set<Integer> skippedSlots = ConcurrentHashMap.newKeySet();
+    failIfAny(problems(view, operators, skippedSlots), purpose);
+    requireFewSkipped(view, skippedSlots);
+  }
+
+  /**
+   * Older nodes stop serving at a placement by themselves. All other features rely on their peers.
+   */
+  private void requireFewSkipped(ContractView view, Set<Integer> skippedSlots) {
+    if (!requirement.equals(ReleaseRequirement.PLACEMENTS)) {
+      SkippedOperators.requireMinority(view, skippedSlots);
+    }
   }
 
   /**
    * Returns a sentence for each node of these operators that is not known to meet the requirement.
    */
   public List<String> problems(ContractView view, List<NodeOperator> operators) {
+    return problems(view, operators, ConcurrentHashMap.newKeySet());
+  }
+
+  private List<String> problems(
+      ContractView view, List<NodeOperator> operators, Set<Integer> skippedSlots) {
     List<ListedNodes.Node> nodes =
         operators.stream()
             .flatMap(operator ->
@@ -85,7 +105,7 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
                         new ListedNodes.Node(
                             view.slotOf(operator.id()).orElseThrow(), operator.name(), node)))
             .toList();
-    return ListedNodes.ask(view, nodes, this::ask);
+    return ListedNodes.ask(view, nodes, (probe, node) -> ask(probe, node, skippedSlots));
   }
 
   private void failIfAny(List<String> problems, String purpose) {
@@ -96,22 +116,27 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
     }
   }
 
-  private Optional<String> ask(NodeProbe probe, ListedNodes.Node node) throws InterruptedException {
-    return problem(probe, node.endpoint()).map(node::describe);
+  private Optional<String> ask(NodeProbe probe, ListedNodes.Node node, Set<Integer> skippedSlots)
+      throws InterruptedException {
+    try {
+      return problemWith(probe.features(node.endpoint(), TIMEOUT)).map(node::describe);
+    } catch (LinkException fault) {
+      if (!mayBeDown) {
+        return Optional.of(node.describe("is unreachable: " + fault.getMessage()));
+      }
+      skippedSlots.add(node.slot());
+      return Optional.empty();
+    }
   }
 
-  private Optional<String> problem(NodeProbe probe, NodeEndpoint node) throws InterruptedException {
-    try {
-      if (requirement.isMetBy(probe.features(node, TIMEOUT))) {
-        return Optional.empty();
-      }
-      String runs = "runs the reference or a release before " + requirement.release();
-      return Optional.of(
-          requirement.includesDatabase()
-              ? "or its database " + runs + ", or that database is down"
-              : runs);
-    } catch (LinkException fault) {
-      return mayBeDown ? Optional.empty() : Optional.of("is unreachable: " + fault.getMessage());
+  private Optional<String> problemWith(List<String> features) {
+    if (requirement.isMetBy(features)) {
+      return Optional.empty();
     }
+    String runs = "runs the reference or a release before " + requirement.release();
+    return Optional.of(
+        requirement.includesDatabase()
+            ? "or its database " + runs + ", or that database is down"
+            : runs);
   }
 }

@@ -10,6 +10,7 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.harness.Extended;
 import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -105,5 +106,14 @@ class ReleaseCommandTest {
   })
   void aWrongAnnouncementIsRefused(String arguments, String message) {
     assertRefused("admin release require " + arguments + " --yes", message);
+  }
+
+  @Extended
+  @Test
+  void forceSkipsNoMajorityOfAShard() {
+    upgraded.close();
+    sixth.upgradeTo(CURRENT);
+
+    assertRefused("admin release finalize --force --yes", "hold a majority of some shards");
   }
 }

@@ -1,9 +1,14 @@
 package network.wcn.app.backup;
 
 import java.time.Instant;
+import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -18,7 +23,21 @@ import network.wcn.wire.postcard.PostcardWriter;
  */
 public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
   static final Bytes MAGIC = Bytes.utf8("WCNNET");
-  static final int FORMAT = 1;
+  private static final int UNMARKED_FORMAT = 1;
+
+  /** The newest format. It has the same layout, but releases before 0.8.0 refuse its number. */
+  static final int FORMAT = 2;
+
+  /**
+   * Returns the oldest release that may read a backup of {@code view}, if it is marked with one.
+   */
+  static Optional<Release> markOf(ContractView view) {
+    return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
+  }
+
+  static int formatOf(ContractView view) {
+    return markOf(view).isPresent() ? FORMAT : UNMARKED_FORMAT;
+  }
 
   Bytes encode() {
     return PostcardWriter.encode(out -> {

@@ -4,8 +4,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
@@ -32,6 +35,10 @@ public final class BackupReader {
       this.header = BackupHeader.decode(encodedHeader);
     } catch (IOException | MalformedMessageException | DateTimeException e) {
       throw damaged(e);
+    }
+    Optional<Release> needed = BackupHeader.markOf(header.view().view());
+    if (needed.filter(ReleaseFence.OWN::isBefore).isPresent()) {
+      throw new IOException("it needs release " + needed.get() + " or later; upgrade wcn");
     }
   }
 

@@ -69,6 +69,10 @@ public record NetworkBackup(
       progress.begin("Copying the records", 100);
       reader.read(writer::add, progress::reach);
     }
+    // The header must describe the records: a restored network has the header's settings.
+    if (!BackupHeader.markOf(views.get()).equals(BackupHeader.markOf(view))) {
+      throw new IOException("a release was finalized during the backup; repeat it");
+    }
     writer.finish();
   }
 }

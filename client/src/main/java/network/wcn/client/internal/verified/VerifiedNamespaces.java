@@ -42,6 +42,7 @@ public final class VerifiedNamespaces implements AutoCloseable {
   private volatile List<ClientNode> bootstrap = List.of();
   private volatile List<InetAddress> addresses = List.of();
   private volatile Optional<VerifiedCalls> calls = Optional.empty();
+  private volatile boolean isUsed;
   private volatile boolean isClosed;
 
   public VerifiedNamespaces(
@@ -74,6 +75,7 @@ public final class VerifiedNamespaces implements AutoCloseable {
           "a verified namespace needs bootstrap nodes of several operators: one alone could lie about the network");
     }
     NamespaceOwner owner = VerifiedKeys.ownerOf(key, clusterKey.get());
+    isUsed = true;
     VerifiedCalls running = calls.orElseGet(this::connect);
     return new NamespaceOperations(
         running.runnerOf(owner),
@@ -81,6 +83,11 @@ public final class VerifiedNamespaces implements AutoCloseable {
         owner.namespace(),
         Optional.of(cipher),
         Optional.empty());
+  }
+
+  /** Returns whether a verified namespace is open, or being opened. */
+  public boolean isUsed() {
+    return isUsed;
   }
 
   private VerifiedCalls connect() {

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -92,6 +93,16 @@ public final class ResolvingTransport implements RpcTransport {
           }
         });
     return link;
+  }
+
+  @Override
+  public void addFence(PeerFence fence) {
+    transport.addFence(fence);
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    transport.removeFence(fence);
   }
 
   @Override

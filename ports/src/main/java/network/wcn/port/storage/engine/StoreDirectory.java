@@ -101,7 +101,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
     if (Files.exists(root.resolve(FORMAT_FILE))) {
       return false;
     }
-    writeDurably(root, PARTIAL_FILE, format);
+    writeDurably(root, PARTIAL_FILE, format.text());
     // An interrupted creation left no data worth keeping: no write was acknowledged.
     FileTree.remove(root.resolve(DATA_DIRECTORY));
     FileTree.createDirectories(root.resolve(DATA_DIRECTORY));
@@ -177,7 +177,7 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
       Files.createDirectory(directory);
       try {
         write.accept(directory.resolve(DATA_DIRECTORY));
-        writeDurably(directory, FORMAT_FILE, format);
+        writeDurably(directory, FORMAT_FILE, format.text());
       } catch (IOException | RuntimeException failure) {
         FileTree.remove(directory);
         throw failure;
@@ -194,9 +194,8 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
             () -> new StoreException(StoreException.Kind.LOCKED, directory + " is open already"));
   }
 
-  private static void writeDurably(Path directory, String name, StoreFormat format)
-      throws IOException {
-    FileTree.sync(Files.writeString(directory.resolve(name), format.text() + "\n"));
+  private static void writeDurably(Path directory, String name, String text) throws IOException {
+    FileTree.sync(Files.writeString(directory.resolve(name), text + "\n"));
     FileTree.sync(directory);
   }
 
@@ -250,10 +249,12 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
         // Not every engine syncs the directory in which it has created its files.
         FileTree.sync(data());
       } else {
-        if (textOf(formatFile).equals(format.text())) {
+        String text = textOf(formatFile);
+        String next = StoreFormat.withMark(format.text(), StoreFormat.markIn(text));
+        if (text.equals(next)) {
           return;
         }
-        writeDurably(root, PARTIAL_FILE, format);
+        writeDurably(root, PARTIAL_FILE, next);
       }
       Files.move(root.resolve(PARTIAL_FILE), formatFile, StandardCopyOption.ATOMIC_MOVE);
       FileTree.sync(root);

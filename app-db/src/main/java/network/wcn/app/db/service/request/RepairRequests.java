@@ -135,7 +135,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   private void checkIn(InboundCall call, RepairRequest.CheckIn node) {
     node.releases()
         .flatMap(ServerReleases::finalized)
-        .filter(release -> !finalized.releases().finalizing(release).equals(finalized.releases()))
+        .filter(finalized::isNewToNetwork)
         .ifPresent(
             release -> threads.execute(FatalErrors.reporting(() -> adoptFinalized(release))));
     // A node that reports no release runs 0.6.0. It does not know that shards copied from the
@@ -147,7 +147,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   /** Adopts the network's finalized release, and exits if this server is too old for that. */
   private void adoptFinalized(Release release) {
     try {
-      finalized.finalizeAt(release);
+      finalized.adoptFromNetwork(release);
     } catch (TooOldException e) {
       EntryPoint.fail(e);
     }

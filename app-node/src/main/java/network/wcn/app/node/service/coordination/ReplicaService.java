@@ -15,6 +15,7 @@ import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
@@ -98,7 +99,7 @@ public final class ReplicaService implements RpcService {
       call.fail();
       return;
     }
-    Optional<Refusal> refusal = refusal(call.peer(), request);
+    Optional<Refusal> refusal = refusal(call.peer(), request).or(() -> refusalInKeySpace(call));
     if (refusal.isPresent()) {
       refuse(call, refusal.get());
       return;
@@ -114,6 +115,18 @@ public final class ReplicaService implements RpcService {
     }
     // The peer may have been removed from the cluster since it connected.
     return NodeRights.check(view, peer, request, KeyspaceSchedule.unixNanos(clock.unixMicros()));
+  }
+
+  /** Decodes only the requests of registered namespaces. Each request begins with its namespace. */
+  private Optional<Refusal> refusalInKeySpace(InboundCall call) {
+    ClusterView view = views.view();
+    for (KeySpaceRegistry.Entry entry : view.keySpaces().entries()) {
+      if (call.request().startsWith(entry.namespace().toBytes())) {
+        return NodeRights.refusalInKeySpace(
+            view, StorageCodec.decodeRequest(call.method(), call.request()));
+      }
+    }
+    return Optional.empty();
   }
 
   private static OperatorLink.Listener relayingTo(InboundCall call) {

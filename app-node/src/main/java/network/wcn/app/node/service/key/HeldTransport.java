@@ -23,6 +23,7 @@ import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.PayloadLink;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -104,6 +105,16 @@ final class HeldTransport implements RpcTransport {
       }
     }
     return dialler.get();
+  }
+
+  @Override
+  public void addFence(PeerFence fence) {
+    transport.addFence(fence);
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    transport.removeFence(fence);
   }
 
   @Override

@@ -28,9 +28,13 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
@@ -42,6 +46,7 @@ import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.rpc.RecordedCall;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.KeySpaceSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -176,5 +181,37 @@ class ReplicaServiceTest {
         new RecordedCall(NODE, StorageMethod.GET, Bytes.empty(), TestNetwork.soon());
 
     assertThrows(MalformedMessageException.class, () -> service.serve(call));
+  }
+
+  private void register(KeySpaceRegistry registry) {
+    network
+        .cluster()
+        .apply(
+            TestNetwork.OWNER,
+            new ContractCall.UpdateSettings(
+                KeySpaceSettings.appliedTo(network.view().contract().settings(), registry)));
+  }
+
+  @Test
+  void aReplicaRefusesTheWritesAndThenTheReadsOfAKeySpace() {
+    KeySpaceRegistry pending = KeySpaceRegistry.EMPTY.withPending("eu", NAMESPACE);
+    register(pending);
+    for (ReplicaRequest write :
+        List.of(
+            new ReplicaRequest.Write(
+                new Operation.Del(GET.recordKey(), TestNetwork.VERSION), false),
+            new ReplicaRequest.Accept(GET.recordKey(), TestNetwork.VERSION, Bytes.utf8("log")))) {
+      RecordedCall call =
+          RecordedCall.of(NODE, ReplicaMessages.toWire(write, 0), TestNetwork.soon());
+      service.serve(call);
+      assertEquals(List.of(), database.calls());
+      assertEquals(Refusal.Kind.KEY_SPACE_PENDING, refusalOf(call).kind());
+    }
+    serve(NODE, OptionalLong.of(0));
+    assertEquals(1, database.calls().size());
+
+    register(pending.withAddress("eu", NAMESPACE, Bytes.utf8("address")));
+
+    assertEquals(Refusal.Kind.IN_KEY_SPACE, refusalOf(serve(NODE, OptionalLong.of(0))).kind());
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -30,6 +31,16 @@ record DialingInMemory(RpcTransport network, RpcTransport memory, Predicate<Link
 
   private RpcTransport transportTo(LinkTarget target) {
     return isLocal.test(target) ? memory : network;
+  }
+
+  @Override
+  public void addFence(PeerFence fence) {
+    network.addFence(fence);
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    network.removeFence(fence);
   }
 
   @Override

@@ -3,6 +3,7 @@ package network.wcn.app.server.wiring;
 import java.util.List;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcServer;
 import network.wcn.port.rpc.RpcService;
@@ -37,6 +38,16 @@ record ServingInMemory(RpcTransport network, RpcTransport memory) implements Rpc
   @Override
   public RpcLink dialPerThread(LinkTarget target, LinkSettings settings) {
     return network.dialPerThread(target, settings);
+  }
+
+  @Override
+  public void addFence(PeerFence fence) {
+    network.addFence(fence);
+  }
+
+  @Override
+  public void removeFence(PeerFence fence) {
+    network.removeFence(fence);
   }
 
   @Override

@@ -1,0 +1,30 @@
+package network.wcn.cli.probe;
+
+import java.util.Set;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.domain.keyspace.Keyspace;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.release.ReleaseFence;
+import network.wcn.wire.onchain.SettingsCodec;
+
+/** Limits how many operators may miss a change that their peers then have to enforce. */
+public final class SkippedOperators {
+  private SkippedOperators() {}
+
+  /**
+   * Fails if the operators in {@code slots}, which have unreachable nodes, are a majority of any
+   * shard.
+   */
+  public static void requireMinority(ContractView view, Set<Integer> slots) {
+    if (slots.isEmpty()) {
+      return;
+    }
+    Keyspace keyspace =
+        Keyspace.of(SettingsCodec.decode(view.settings()).layoutOf(view.keyspaceInForce()));
+    if (!ReleaseFence.coversEveryQuorum(keyspace, slots)) {
+      throw new CommandException(
+          "too many nodes are unreachable: their %d operators hold a majority of some shards, and could serve those without knowing of this change. Start them, and repeat this command"
+              .formatted(slots.size()));
+    }
+  }
+}
