@@ -231,7 +231,8 @@ class DatabaseProcessIT {
             0,
             Optional.empty(),
             RepairProgress.NONE,
-            Optional.of(new ServerReleases(finalized, Optional.of(finalized))));
+            Optional.of(new ServerReleases(finalized, Optional.of(finalized))),
+            Optional.empty());
     link.call(
         StorageMethod.REPAIR_DATABASE,
         RepairCodec.encodeRequest(checkIn),

@@ -52,6 +52,11 @@ public final class ShardSet {
     return new ShardSet(BitSet.valueOf(form.toArray()));
   }
 
+  /** Returns the shards whose indexes are set in {@code indexes}. */
+  public static ShardSet copyOf(BitSet indexes) {
+    return new ShardSet(indexes.get(0, ShardId.COUNT));
+  }
+
   /** Returns one bit for each shard. Shard 0 is the lowest bit of the first byte. */
   public Bytes toBytes() {
     byte[] form = new byte[SIZE_BYTES];

@@ -1,11 +1,15 @@
 package network.wcn.domain.repair;
 
+import java.time.Duration;
+import java.util.Optional;
+
 /**
- * Whether a database has every write that was acknowledged while it was unavailable.
+ * Whether a database has every write that was acknowledged.
  *
  * <p>That is known only after the database has fetched the differences from enough peers to form a
  * majority with them. Servers without full repair cannot be compared, so if they are needed for
- * that majority, the state is unknown.
+ * that majority, the state is unknown. A majority also has to keep agreeing that its writes arrive:
+ * see {@link PeerReports}.
  *
  * @see "docs/operate/repair.md#after-a-restart-or-a-partition"
  */
@@ -17,16 +21,29 @@ public enum CatchUp {
   /** The database itself takes no part in full repair. */
   UNKNOWN_IN_LEGACY_DATABASE;
 
+  private static final Duration MAX_AGREEMENT_AGE = Duration.ofSeconds(DatabaseGc.LEASE_SECONDS);
+
   /**
    * Returns the state that a database's reply to a check-in shows. Having caught up under another
    * keyspace says nothing about the shards of {@code neighbours}.
+   *
+   * @param agreedAt that of the check-in's {@link PeerReports.Delivery}
    */
-  public static CatchUp of(RepairReply reply, Neighbours neighbours) {
+  public static CatchUp of(
+      RepairReply reply, Neighbours neighbours, Optional<Moment> agreedAt, Moment now) {
+    boolean isAgreed = agreedAt.filter(at -> at.isYoungerThan(MAX_AGREEMENT_AGE, now)).isPresent();
+    return reply instanceof RepairReply.Status status && !(isAgreed && status.isCaughtUp())
+        ? RUNNING
+        : ofFullRepair(reply, neighbours);
+  }
+
+  /** Returns the state without regard to what other nodes have reported. */
+  static CatchUp ofFullRepair(RepairReply reply, Neighbours neighbours) {
     if (reply instanceof RepairReply.Unsupported) {
       return UNKNOWN_IN_LEGACY_DATABASE;
     }
     if (!(reply instanceof RepairReply.Status status
-        && status.isCaughtUp()
+        && status.isCaughtUpInOtherShards()
         && status.history().primaryVersion() == neighbours.primaryVersion())) {
       return RUNNING;
     }

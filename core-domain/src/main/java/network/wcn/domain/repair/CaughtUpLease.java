@@ -2,33 +2,41 @@ package network.wcn.domain.repair;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 
 /**
- * A database's recent statement that it has caught up, on which a node may answer reads from that
- * database alone. It is short, so that a node that was suspended does not rely on it.
+ * The recent statement of a database and of a majority of its peers that it has caught up, on which
+ * a node may answer reads from that database alone.
  *
  * @param keyspaceVersion together with {@code isMigrating}, the assignment of shards under which
  *     the database has caught up
- * @param askedNanos when the node asked the database, on a monotonic clock
+ * @param missed the shards that the lease does not cover
+ * @param agreedAt when the node asked the peers
  */
-public record CaughtUpLease(long keyspaceVersion, boolean isMigrating, long askedNanos) {
+public record CaughtUpLease(
+    long keyspaceVersion, boolean isMigrating, ShardSet missed, Moment agreedAt) {
   /** How long a lease is valid. A node renews it with each check-in, once a second. */
-  private static final Duration LENGTH = Duration.ofSeconds(3);
+  private static final Duration LENGTH = Duration.ofSeconds(5);
 
   /** Returns the lease that a reply to a check-in grants, if it grants one. */
   public static Optional<CaughtUpLease> of(
-      RepairReply reply, Neighbours neighbours, long askedNanos) {
+      RepairReply reply, Neighbours neighbours, Optional<Moment> agreedAt) {
     return reply instanceof RepairReply.Status status
-            && CatchUp.of(reply, neighbours) == CatchUp.COMPLETE
-        ? Optional.of(
+            && CatchUp.ofFullRepair(reply, neighbours) == CatchUp.COMPLETE
+        ? agreedAt.map(at ->
             new CaughtUpLease(
-                status.history().keyspaceVersion(), status.history().isMigrating(), askedNanos))
+                status.history().keyspaceVersion(),
+                status.history().isMigrating(),
+                status.missed().shards(),
+                at))
         : Optional.empty();
   }
 
-  public boolean isValid(ClusterView view, long nowNanos) {
-    return nowNanos - askedNanos < LENGTH.toNanos()
+  public boolean covers(ShardId shard, ClusterView view, Moment now) {
+    return agreedAt.isYoungerThan(LENGTH, now)
+        && !missed.contains(shard)
         && keyspaceVersion == view.contract().keyspaceVersion()
         && isMigrating == view.migration().isPresent();
   }

@@ -20,6 +20,10 @@ import network.wcn.domain.replica.ReferenceOrigin;
  * when its health changes, however briefly, and when no connected node has checked in for the
  * length of a lease. The leader then compares it with all peers immediately.
  *
+ * <p>Only the coordinators know of all other {@link MissedWrites}. The database lists the shards
+ * that they report until the leader has fetched them. The list is not saved, because a restart
+ * begins a new generation.
+ *
  * <p>Not thread-safe.
  */
 public final class DatabaseGc {
@@ -40,7 +44,10 @@ public final class DatabaseGc {
   /** The uptime at which the latest check-in of a connected node expires. */
   private long connectedUntilSeconds = Long.MIN_VALUE;
 
+  private final MissedShardLog missed = new MissedShardLog(0);
+
   private long leaderId;
+  private boolean leaderFetchesMissed;
   private long leaseEndSeconds = Long.MIN_VALUE;
   private RepairProgress progress = RepairProgress.NONE;
 
@@ -143,6 +150,7 @@ public final class DatabaseGc {
   public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
     secondsWithoutCheckIn = 0;
     hasRepairingNodes = true;
+    node.missed().ifPresent(update -> missed.addAll(update.reported()));
     // No connected node has checked in lately, so the database may have missed writes.
     if (uptimeSeconds > connectedUntilSeconds) {
       requestRepair();
@@ -151,7 +159,9 @@ public final class DatabaseGc {
       return status();
     }
     connectedUntilSeconds = uptimeSeconds + LEASE_SECONDS;
-    if (node.id() != leaderId && uptimeSeconds <= leaseEndSeconds) {
+    // A leader of a release before 0.8.0 would never fetch the reported shards.
+    boolean replacesOlderNode = node.missed().isPresent() && !leaderFetchesMissed;
+    if (node.id() != leaderId && uptimeSeconds <= leaseEndSeconds && !replacesOlderNode) {
       return status();
     }
     if (node.id() == leaderId && node.generation() == generation && node.history().isPresent()) {
@@ -161,8 +171,10 @@ public final class DatabaseGc {
           state.withHistory(
               node.history().map(reported -> reported.fetchedNoLaterThan(trustedSeconds)));
       progress = node.progress();
+      node.missed().ifPresent(update -> missed.acknowledge(update.fetchedMark()));
     }
     leaderId = node.id();
+    leaderFetchesMissed = node.missed().isPresent();
     leaseEndSeconds = connectedUntilSeconds;
     return status(/* isCallerLeader= */ true);
   }
@@ -178,6 +190,8 @@ public final class DatabaseGc {
         state.history().orElse(RepairHistory.EMPTY),
         progress,
         health,
-        isCallerLeader);
+        isCallerLeader,
+        Optional.empty(),
+        missed.read());
   }
 }

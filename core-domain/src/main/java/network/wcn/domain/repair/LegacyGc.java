@@ -29,9 +29,13 @@ final class LegacyGc {
    * @param unansweredCalls how many calls in a row the peer has ended without a reply
    */
   static boolean appliesToPeer(RepairHistory.Peer peer, int unansweredCalls) {
-    return peer.isLegacy()
-        || unansweredCalls
-            >= (peer.generation() == 0 ? UNANSWERED_CALLS : UNANSWERED_CALLS_AFTER_A_REPAIR);
+    return peer.isLegacy() || appliesToNode(peer.generation() != 0, unansweredCalls);
+  }
+
+  /** Applies the rule of {@link #appliesToPeer} to the calls to one node. */
+  static boolean appliesToNode(boolean hasEverAnswered, int unansweredCalls) {
+    return unansweredCalls
+        >= (hasEverAnswered ? UNANSWERED_CALLS_AFTER_A_REPAIR : UNANSWERED_CALLS);
   }
 
   /**

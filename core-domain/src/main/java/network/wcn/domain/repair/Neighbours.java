@@ -63,7 +63,11 @@ public record Neighbours(
   }
 
   ShardSet sharedWith(int slot) {
-    return shards.filter(shard -> keyspace.replicas(shard).contains(slot));
+    return sharedWith(slot, shards);
+  }
+
+  ShardSet sharedWith(int slot, ShardSet scope) {
+    return shards.and(scope).filter(shard -> keyspace.replicas(shard).contains(slot));
   }
 
   /**

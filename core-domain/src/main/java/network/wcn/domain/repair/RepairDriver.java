@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import network.wcn.domain.Backoff;
+import network.wcn.domain.keyspace.ShardSet;
 
 /**
  * The node's side of repair: decides when to run a {@link RepairSession} with which peer, and turns
@@ -21,6 +22,9 @@ import network.wcn.domain.Backoff;
  * <p>A database that may have missed writes is compared with all peers at full speed. After that,
  * each peer is due every 12 hours, and sessions use a fifth of one thread. The session that has
  * taken the least time goes next, so a slow or Byzantine peer cannot hold up the others.
+ *
+ * <p>The sessions of {@link ShardCatchUp} take turns with these, and always pause, because the
+ * writes may have been missed under overload.
  *
  * <p>Not thread-safe.
  */
@@ -36,8 +40,16 @@ public final class RepairDriver {
    * The backoff before a session that has left differences is repeated, which costs another full
    * scan.
    */
-  private static final Backoff RESCAN_BACKOFF =
-      new Backoff(Duration.ofSeconds(5), Duration.ofHours(1));
+  static final Backoff RESCAN_BACKOFF = new Backoff(Duration.ofSeconds(5), Duration.ofHours(1));
+
+  static final String INCOMPLETE_FETCH = "some records could not be stored or read from a quorum";
+
+  /**
+   * The reports about an outage arrive as the peers reconnect. For this many check-ins after a
+   * comparison has begun, they restart it, which is cheaper than reading their shards again
+   * afterwards.
+   */
+  private static final int RECONNECT_CHECK_INS = 5;
 
   private final long id;
   private final Neighbours neighbours;
@@ -50,6 +62,9 @@ public final class RepairDriver {
   private RepairProgress progress = RepairProgress.NONE;
   private List<Integer> reachablePeers = List.of();
   private boolean isViewConfirmed;
+  private ShardCatchUp shardCatchUp;
+  private boolean isTurnOfShards;
+  private long checkInsAsLeader;
 
   /** The attempts to repair with one peer, until one succeeds. */
   private static final class PeerAttempts {
@@ -69,6 +84,7 @@ public final class RepairDriver {
   public RepairDriver(long id, Neighbours neighbours) {
     this.id = id;
     this.neighbours = neighbours;
+    this.shardCatchUp = new ShardCatchUp(neighbours);
   }
 
   public Neighbours neighbours() {
@@ -87,15 +103,37 @@ public final class RepairDriver {
     isViewConfirmed = true;
   }
 
-  /** Returns what to send to our database now. Call this every second. */
-  public RepairRequest.CheckIn checkIn(IntPredicate isReachable, boolean isClockWrong) {
+  /**
+   * Returns what to send to our database now. Call this every second, with the shards of {@link
+   * PeerReports#nextDelivery}.
+   */
+  public RepairRequest.CheckIn checkIn(
+      IntPredicate isReachable, boolean isClockWrong, ShardSet missed) {
     reachablePeers = neighbours.slots().stream().filter(isReachable::test).toList();
+    long fetchedMark =
+        lease.map(status -> shardCatchUp.fetchedMark(status.missed(), this::areEnough)).orElse(0L);
     return new RepairRequest.CheckIn(
         id,
         isViewConfirmed && !isClockWrong && neighbours.haveAnyQuorum(isReachable),
         generation(),
         lease.map(unused -> history),
-        progress);
+        progress,
+        Optional.empty(),
+        Optional.of(new RepairRequest.MissedUpdate(missed, fetchedMark)));
+  }
+
+  /**
+   * Returns whether reported shards need no fetch from further peers. That takes a majority, unless
+   * the database had to catch up without one, beside legacy peers.
+   */
+  private boolean areEnough(IntPredicate isFetched) {
+    if (neighbours.haveQuorum(isFetched)) {
+      return true;
+    }
+    IntPredicate isSettled = isFetched.or(slot -> history.peer(slot).isLegacy());
+    return !hasFetchedFromMajority()
+        && neighbours.haveQuorum(isSettled)
+        && reachablePeers.stream().allMatch(isSettled::test);
   }
 
   /** Handles the database's reply to {@link #checkIn}. */
@@ -104,7 +142,18 @@ public final class RepairDriver {
       attemptsByPeer.clear();
       history = status.history();
       progress = status.progress();
+      shardCatchUp = new ShardCatchUp(neighbours);
+      checkInsAsLeader = 0;
     }
+    if (++checkInsAsLeader <= RECONNECT_CHECK_INS) {
+      attemptsByPeer
+          .values()
+          .forEach(attempts ->
+              attempts.session =
+                  attempts.session.filter(
+                      session -> session.missedMark() == status.missed().mark()));
+    }
+    shardCatchUp.onStatus(status);
     lease = Optional.of(status).filter(RepairReply.Status::isCallerLeader);
     attemptsByPeer
         .values()
@@ -130,13 +179,15 @@ public final class RepairDriver {
     if (lease.isEmpty() || history.caughtUpGeneration() == generation()) {
       return;
     }
-    boolean hasFetchedFromMajority =
-        neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy());
-    if (hasFetchedFromMajority
+    if (hasFetchedFromMajority()
         || (neighbours.haveQuorum(this::isDone)
             && reachablePeers.stream().allMatch(this::isDone))) {
       history = history.withCaughtUp(generation());
     }
+  }
+
+  private boolean hasFetchedFromMajority() {
+    return neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy());
   }
 
   private boolean isDone(int slot) {
@@ -145,6 +196,17 @@ public final class RepairDriver {
 
   /** Returns the session that should make a step now, if any. */
   public Optional<RepairSession> next(
+      IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
+    IntPredicate isAvailable =
+        isReachable.and(slot -> !isUrgent(slot) && !history.peer(slot).isLegacy());
+    Optional<RepairSession> ofShards =
+        lease.flatMap(status -> shardCatchUp.next(status, isAvailable, nowNanos));
+    Optional<RepairSession> full = nextFull(isReachable, nowUnixSeconds, nowNanos);
+    isTurnOfShards = !isTurnOfShards;
+    return isTurnOfShards ? ofShards.or(() -> full) : full.or(() -> ofShards);
+  }
+
+  private Optional<RepairSession> nextFull(
       IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
     return lease.flatMap(status ->
         neighbours.slots().stream()
@@ -156,9 +218,9 @@ public final class RepairDriver {
 
   private Optional<RepairSession> sessionWith(int slot, RepairReply.Status status) {
     PeerAttempts attempts = attemptsWith(slot);
-    if (attempts.session.isEmpty()) {
+    if (attempts.session.filter(RepairSession::hasBegun).isEmpty()) {
       attempts.session =
-          Optional.of(new RepairSession(neighbours, slot, status.gcHorizonSeconds()));
+          Optional.of(new RepairSession(neighbours, slot, neighbours.shards(), status));
     }
     return attempts.session;
   }
@@ -185,10 +247,17 @@ public final class RepairDriver {
       Duration took,
       long nowUnixSeconds,
       long nowNanos) {
+    if (shardCatchUp.runs(session)) {
+      shardCatchUp.onStep(session, step, took, nowNanos);
+      if (step instanceof RepairSession.Step.Advanced(var stepProgress)) {
+        progress = progress.plus(stepProgress);
+      }
+      return pauseAfter(took);
+    }
     int slot = session.peer();
     PeerAttempts attempts = attemptsWith(slot);
     if (!attempts.session.equals(Optional.of(session))) {
-      return Duration.ZERO; // The session belongs to an earlier generation.
+      return Duration.ZERO; // The session has been replaced.
     }
     boolean wasUrgent = isUrgent(slot);
     long retryNanos = nowNanos + (wasUrgent ? URGENT_RETRY : RETRY).toNanos();
@@ -210,11 +279,18 @@ public final class RepairDriver {
           recordResult(slot, RepairHistory.Peer.legacy(generation(), nowUnixSeconds));
         }
       }
-      case RepairSession.Step.Finished result -> finish(slot, result, nowNanos);
+      case RepairSession.Step.Finished result -> {
+        if (result.hasFetchedAll()) {
+          shardCatchUp.onFetched(session);
+        }
+        finish(slot, result, nowNanos);
+      }
     }
-    return wasUrgent
-        ? Duration.ZERO
-        : Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
+    return wasUrgent ? Duration.ZERO : pauseAfter(took);
+  }
+
+  private static Duration pauseAfter(Duration took) {
+    return Collections.min(List.of(took.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
   }
 
   /**
@@ -242,10 +318,7 @@ public final class RepairDriver {
     PeerAttempts attempts = attemptsWith(slot);
     attempts.session = Optional.empty();
     attempts.problem =
-        Optional.of(
-            result.hasFetchedAll()
-                ? "it has not caught up yet"
-                : "some records could not be stored or read from a quorum");
+        Optional.of(result.hasFetchedAll() ? "it has not caught up yet" : INCOMPLETE_FETCH);
     attempts.notBeforeNanos = nowNanos + RESCAN_BACKOFF.after(++attempts.scans).toNanos();
   }
 
@@ -256,6 +329,8 @@ public final class RepairDriver {
 
   /** Returns why the latest attempt with a peer has failed, if it has. */
   public Optional<String> problem(int slot) {
-    return Optional.ofNullable(attemptsByPeer.get(slot)).flatMap(attempts -> attempts.problem);
+    return Optional.ofNullable(attemptsByPeer.get(slot))
+        .flatMap(attempts -> attempts.problem)
+        .or(() -> shardCatchUp.problem(slot));
   }
 }

@@ -38,6 +38,7 @@ public sealed interface RepairReply {
    * @param gcHorizonSeconds see {@link GcState}
    * @param isCallerLeader whether the node that checked in holds the lease, and so runs the repairs
    * @param releases the database's releases; empty if it runs 0.6.0
+   * @param missed the shards in which nodes have reported missed writes that are not fetched yet
    */
   record Status(
       long generation,
@@ -46,7 +47,8 @@ public sealed interface RepairReply {
       RepairProgress progress,
       DatabaseGc.Health health,
       boolean isCallerLeader,
-      Optional<ServerReleases> releases)
+      Optional<ServerReleases> releases,
+      MissedShards missed)
       implements RepairReply {
     public Status(
         long generation,
@@ -55,7 +57,15 @@ public sealed interface RepairReply {
         RepairProgress progress,
         DatabaseGc.Health health,
         boolean isCallerLeader) {
-      this(generation, horizonSeconds, history, progress, health, isCallerLeader, Optional.empty());
+      this(
+          generation,
+          horizonSeconds,
+          history,
+          progress,
+          health,
+          isCallerLeader,
+          Optional.empty(),
+          MissedShards.NONE);
     }
 
     public Status withReleases(ServerReleases own) {
@@ -66,7 +76,8 @@ public sealed interface RepairReply {
           progress,
           health,
           isCallerLeader,
-          Optional.of(own));
+          Optional.of(own),
+          missed);
     }
 
     /**
@@ -75,6 +86,11 @@ public sealed interface RepairReply {
      * that refuses writes, because it may miss more at any moment.
      */
     public boolean isCaughtUp() {
+      return isCaughtUpInOtherShards() && missed.shards().isEmpty();
+    }
+
+    /** Returns the same as {@link #isCaughtUp}, for the shards that are not in {@link #missed}. */
+    boolean isCaughtUpInOtherShards() {
       return health == DatabaseGc.Health.OK && history.caughtUpGeneration() == generation;
     }
 
@@ -132,6 +148,13 @@ public sealed interface RepairReply {
       return isCut && !rows.isEmpty() ? Optional.of(rows.getLast().key()) : Optional.empty();
     }
   }
+
+  /**
+   * The shards in which the caller's replica has missed writes, as far as one node knows.
+   *
+   * @param reachesCaller whether that node can send writes to the caller's operator
+   */
+  record Missed(MissedShards missed, boolean reachesCaller) implements RepairReply {}
 
   /** A record and its key. */
   record Row(RecordKey key, StoredRecord record) {}

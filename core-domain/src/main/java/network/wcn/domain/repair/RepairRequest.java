@@ -2,6 +2,7 @@ package network.wcn.domain.repair;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
 
@@ -20,6 +21,23 @@ public sealed interface RepairRequest {
    * from the given time.
    */
   record Begin(long nowUnixSeconds) implements RepairRequest {}
+
+  /**
+   * Asks a node, not its database, for the {@link RepairReply.Missed} writes of the caller's
+   * replica. Releases before 0.8.0 read it as a {@link Begin}.
+   *
+   * @param slot the caller's operator
+   * @param acknowledgedMark the mark of the latest reply that the caller's database has; 0 if none
+   */
+  record GetMissed(long nowUnixSeconds, int slot, long acknowledgedMark) implements RepairRequest {}
+
+  /**
+   * The part of a check-in that changes the database's {@link MissedShards}.
+   *
+   * @param reported the shards to add
+   * @param fetchedMark the mark up to which the leader has fetched the shards; 0 if none
+   */
+  record MissedUpdate(ShardSet reported, long fetchedMark) {}
 
   /**
    * Asks for {@link RepairReply.Hashes}.
@@ -47,6 +65,7 @@ public sealed interface RepairRequest {
    * @param generation the generation to which the results belong
    * @param history empty unless the node holds the lease
    * @param releases the node's releases; empty if it runs 0.6.0
+   * @param missed empty if the node runs a release before 0.8.0
    */
   record CheckIn(
       long id,
@@ -54,7 +73,8 @@ public sealed interface RepairRequest {
       long generation,
       Optional<RepairHistory> history,
       RepairProgress progress,
-      Optional<ServerReleases> releases)
+      Optional<ServerReleases> releases,
+      Optional<MissedUpdate> missed)
       implements RepairRequest {
     public CheckIn(
         long id,
@@ -62,11 +82,11 @@ public sealed interface RepairRequest {
         long generation,
         Optional<RepairHistory> history,
         RepairProgress progress) {
-      this(id, isConnected, generation, history, progress, Optional.empty());
+      this(id, isConnected, generation, history, progress, Optional.empty(), Optional.empty());
     }
 
     public CheckIn withReleases(ServerReleases own) {
-      return new CheckIn(id, isConnected, generation, history, progress, Optional.of(own));
+      return new CheckIn(id, isConnected, generation, history, progress, Optional.of(own), missed);
     }
   }
 

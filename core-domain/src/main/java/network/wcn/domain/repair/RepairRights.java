@@ -41,6 +41,8 @@ public final class RepairRights {
                   refuseUnless(
                       Math.abs(callerSeconds - nowUnixSeconds) <= PeerClocks.TOLERANCE_SECONDS,
                       "the clocks differ by more than a minute"));
+      case RepairRequest.GetMissed missed ->
+          refuseUnless(slots.contains(missed.slot()), "the caller is not a node of that operator");
       case RepairRequest.Hash hash ->
           refuseUnlessShared(hash.range(), view.primary(), slots, ownSlot);
       case RepairRequest.Read read ->

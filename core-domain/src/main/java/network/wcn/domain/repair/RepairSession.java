@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.OldValues;
@@ -19,7 +20,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 
 /**
- * Compares all shards that our database shares with one peer. It fetches the writes that we have
+ * Compares shards that our database shares with one peer. It fetches the writes that we have
  * missed, and finds out whether the peer has all our records that are old enough for tombstone GC.
  *
  * <p>Both sides hash a page of records into buckets, and then send only the buckets that differ. So
@@ -92,6 +93,8 @@ public final class RepairSession {
 
   private final Neighbours neighbours;
   private final int peer;
+  private final ShardSet scope;
+  private final long missedMark;
   private volatile long ownGcHorizonSeconds;
   private final Deque<Dispute> disputes = new ArrayDeque<>();
 
@@ -111,10 +114,30 @@ public final class RepairSession {
   private long heldBytes;
   private Optional<Function<RepairReply, Effect>> replyHandler = Optional.empty();
 
-  RepairSession(Neighbours neighbours, int peer, long ownGcHorizonSeconds) {
+  /**
+   * Creates a session for the shared shards in {@code scope}; {@code own} is our database's latest
+   * status.
+   */
+  RepairSession(Neighbours neighbours, int peer, ShardSet scope, RepairReply.Status own) {
     this.neighbours = neighbours;
     this.peer = peer;
-    this.ownGcHorizonSeconds = ownGcHorizonSeconds;
+    this.scope = scope;
+    this.missedMark = own.missed().mark();
+    this.ownGcHorizonSeconds = own.gcHorizonSeconds();
+  }
+
+  /** Returns the mark of the reported writes that precede this session. */
+  long missedMark() {
+    return missedMark;
+  }
+
+  /** Returns whether the session compares all shared shards. */
+  public boolean isFull() {
+    return scope.equals(neighbours.shards());
+  }
+
+  boolean hasBegun() {
+    return repairRule.isPresent();
   }
 
   /**
@@ -171,7 +194,10 @@ public final class RepairSession {
     repairRule =
         Optional.of(
             new RecordRepair(now, Math.clamp(ownGcHorizonSeconds, peerGcHorizonSeconds, now)));
-    remainingRange = Optional.of(RepairRange.allOf(neighbours.sharedWith(peer)));
+    remainingRange =
+        Optional.of(neighbours.sharedWith(peer, scope))
+            .filter(shards -> !shards.isEmpty())
+            .map(RepairRange::allOf);
     return new Step.Advanced(RepairProgress.NONE);
   }
 

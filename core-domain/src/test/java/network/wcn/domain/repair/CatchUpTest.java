@@ -108,20 +108,22 @@ class CatchUpTest {
   void besideAMajorityThatCannotBeComparedMissedWritesAreUnknown() {
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     network.settle();
-    assertThat(catchUpOf(c)).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
 
     b.replies = reply -> reply;
     network.passDays(1);
 
-    assertThat(catchUpOf(c)).isEqualTo(CatchUp.COMPLETE);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.COMPLETE);
   }
 
   @Test
   void aReplicaHasToCatchUpAgainWhenAMigrationEnds() {
     network.settle();
 
-    assertThat(CatchUp.of(c.gc.status(), neighboursOfC(2, true))).isEqualTo(CatchUp.COMPLETE);
-    assertThat(CatchUp.of(c.gc.status(), neighboursOfC(2, false))).isEqualTo(CatchUp.RUNNING);
+    assertThat(CatchUp.ofFullRepair(c.gc.status(), neighboursOfC(2, true)))
+        .isEqualTo(CatchUp.COMPLETE);
+    assertThat(CatchUp.ofFullRepair(c.gc.status(), neighboursOfC(2, false)))
+        .isEqualTo(CatchUp.RUNNING);
   }
 
   @Test
@@ -134,7 +136,7 @@ class CatchUpTest {
     c.driver.onViewConfirmed();
     network.settle();
 
-    assertThat(catchUpOf(c)).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
   }
 
   private static Neighbours neighboursOfC(long keyspaceVersion, boolean isMigrating) {
@@ -143,12 +145,8 @@ class CatchUpTest {
 
   @Test
   void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
-    assertThat(CatchUp.of(new RepairReply.Unsupported(), c.driver.neighbours()))
+    assertThat(CatchUp.ofFullRepair(new RepairReply.Unsupported(), c.driver.neighbours()))
         .isEqualTo(CatchUp.UNKNOWN_IN_LEGACY_DATABASE);
-  }
-
-  private static CatchUp catchUpOf(ThreeReplicas.Member member) {
-    return CatchUp.of(member.gc.status(), member.driver.neighbours());
   }
 
   @Test

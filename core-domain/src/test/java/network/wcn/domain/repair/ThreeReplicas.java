@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
@@ -61,6 +64,14 @@ final class ThreeReplicas {
     return new RecordKey.Single(NAMESPACE, Bytes.utf8("key " + number));
   }
 
+  static PeerReports.Source nodeOf(int slot) {
+    return new PeerReports.Source(slot, new PeerId(Bytes.fromHex("00010" + slot)));
+  }
+
+  Moment moment() {
+    return new Moment(now * 1_000_000_000L, now);
+  }
+
   RecordVersion version() {
     return new RecordVersion(++now * 1_000_000);
   }
@@ -80,7 +91,11 @@ final class ThreeReplicas {
 
   /** Lets the replicas repair for some seconds, and run GC. */
   void settle() {
-    for (int second = 0; second < 10; second++) {
+    passSeconds(10);
+  }
+
+  void passSeconds(int seconds) {
+    for (int second = 0; second < seconds; second++) {
       now++;
       running().forEach(Member::runOneSecond);
     }
@@ -101,8 +116,13 @@ final class ThreeReplicas {
     DatabaseGc.Health health = DatabaseGc.Health.OK;
     ReferenceOrigin origin = ReferenceOrigin.NONE;
     RepairDriver driver;
+    MissedWrites missedWrites = new MissedWrites(1_000);
+    final PeerReports reports = new PeerReports(missedWrites);
+    Optional<Moment> agreedAt = Optional.empty();
+    boolean isBehindFirewall;
     boolean isUp = true;
     int rowsSent;
+    int stepsPerSecond = 100;
     int pageRecords = RepairScan.PAGE_RECORDS;
 
     /** Changes what this operator tells the others. */
@@ -128,12 +148,37 @@ final class ThreeReplicas {
       records
           .values()
           .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE);
-      IntPredicate isReachable = slot -> all.get(slot).isUp;
-      driver.onStatus((RepairReply.Status) serve(driver.checkIn(isReachable, false)), now);
-      long nanos = now * 1_000_000_000L;
-      for (int step = 0; step < 100; step++) {
+      IntPredicate isReachable = slot -> all.get(slot).isUp && !all.get(slot).isBehindFirewall;
+      missedWrites.noteAbsences(driver.neighbours(), isReachable);
+      PeerReports.Delivery delivery = collectReports(isReachable);
+      driver.onStatus(
+          (RepairReply.Status)
+              serve(driver.checkIn(isReachable, false, delivery.missed().shards())),
+          now);
+      reports.onDelivered(delivery);
+      agreedAt = delivery.agreedAt();
+      long nanos = moment().nanos();
+      for (int step = 0; step < stepsPerSecond; step++) {
         driver.next(isReachable, now, nanos).ifPresent(session -> step(session, nanos));
       }
+    }
+
+    private PeerReports.Delivery collectReports(IntPredicate isReachable) {
+      int ownSlot = driver.neighbours().ownSlot();
+      Set<PeerReports.Source> connected =
+          driver.neighbours().slots().stream()
+              .filter(isReachable::test)
+              .map(ThreeReplicas::nodeOf)
+              .collect(Collectors.toSet());
+      reports
+          .ask(connected, ownSlot, moment())
+          .forEach((source, request) ->
+              reports.onReply(source, ownSlot, moment(), ask(source.slot(), request)));
+      return reports.nextDelivery(driver.neighbours(), moment());
+    }
+
+    CatchUp catchUp() {
+      return CatchUp.of(gc.status(), driver.neighbours(), agreedAt, moment());
     }
 
     private void step(RepairSession session, long nanos) {
@@ -159,6 +204,9 @@ final class ThreeReplicas {
       Member asked = all.get(slot);
       if (asked.equals(this)) {
         return serve(request);
+      }
+      if (isBehindFirewall && request instanceof RepairRequest.Begin) {
+        return new RepairReply.Failed("it has not reconnected yet");
       }
       RepairReply reply = asked.replies.apply(asked.serve(request));
       asked.rowsSent += reply instanceof RepairReply.Rows sent ? sent.rows().size() : 0;
@@ -195,6 +243,8 @@ final class ThreeReplicas {
       RepairScan scan = new RepairScan(KeyScan.Records.of(records), pageRecords);
       return switch (request) {
         case RepairRequest.CheckIn node -> gc.checkIn(node, ++checkIns);
+        case RepairRequest.GetMissed missed ->
+            missedWrites.report(missed, !all.get(missed.slot()).isBehindFirewall);
         case RepairRequest.Hash hash -> scan.hash(hash);
         case RepairRequest.Read read -> scan.read(read);
         case RepairRequest.Store _ when health != DatabaseGc.Health.OK ->

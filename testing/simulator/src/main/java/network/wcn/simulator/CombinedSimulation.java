@@ -10,6 +10,7 @@ import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.CatchUp;
 import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.FaultPool;
 import network.wcn.simulator.fault.Recovery;
@@ -120,7 +121,7 @@ public final class CombinedSimulation {
       allowForStaleValues();
       nearestReads.ifPresent(NearestReadProbe::run);
       if (random.nextInt(4) > 0) {
-        workload.work();
+        nearestReads.ifPresentOrElse(probe -> probe.runAfter(workload::work), workload::work);
         commands.runFor(2 * World.SECOND);
       }
       idle(Math.min(drawIdleNanos(), faults.maxIdleNanos()));
@@ -200,6 +201,7 @@ public final class CombinedSimulation {
             && since != Long.MAX_VALUE
             && record.establishedNanos() < since
             && database.gc.isCaughtUpInView()
+            && world.catchUpOf(slot) == CatchUp.COMPLETE
             && !stateIn(database, record.key).equals(expected)) {
           throw new SimulationException(
               Guarantee.STATUS_IS_TRUE,

@@ -2,6 +2,8 @@ package network.wcn.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
@@ -16,30 +18,52 @@ import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.World;
 
 /**
- * Makes nearest reads at every node in the seconds after a fault has begun or ended. A replica that
- * answers alone must have every write and delete that it missed in an outage.
+ * Checks the bound that docs/use/nearest-reads.md states, with nearest reads at every node in the
+ * seconds after a fault or a write.
  */
 final class NearestReadProbe {
-  private static final int ROUNDS = 8;
+  private static final int ROUNDS = 12;
 
-  /** How long a write may take to reach a replica, and a node to notice an outage. */
-  private static final long TOLERATED_LAG_NANOS = 5 * World.SECOND;
+  private static final long MAX_STALE_NANOS = 10 * World.SECOND;
+
+  /**
+   * The bound for a write that no coordinator has reported: full repair is due after 12 hours, and
+   * an idle simulation starts it up to two hours late.
+   */
+  private static final long MAX_UNTOLD_NANOS = 15 * 3_600 * World.SECOND;
 
   private final World world;
   private final FaultPool faults;
+  private final SplittableRandom random;
   private final List<RecordModel> records;
 
   NearestReadProbe(World world, FaultPool faults, List<RecordModel> records) {
     this.world = world;
     this.faults = faults;
     this.records = records;
-    // A replica cannot notice a single lost message. Nearest reads miss that write until it is
-    // repaired.
-    world.network.setLossPercent(0);
+    this.random = world.splitConditionRandom();
+  }
+
+  /**
+   * Runs {@code writes}, often during an outage so brief that only their coordinators notice it,
+   * and reads afterwards.
+   */
+  void runAfter(Runnable writes) {
+    int slot = random.nextInt(world.operators.size());
+    if (faults.availableSinceNanos(slot) != Long.MAX_VALUE && random.nextBoolean()) {
+      world.partition(slot);
+      world.after(
+          random.nextLong(World.SECOND, 8 * World.SECOND), () -> world.network.reconnect(slot));
+    }
+    writes.run();
+    world.wakeRepairs();
+    world.pass(MAX_STALE_NANOS / 2);
+    run();
   }
 
   void run() {
     for (int round = 0; round < ROUNDS; round++) {
+      world.wakeRepairs();
       world.nodes().forEach(node -> records.forEach(record -> read(node, record)));
       world.pass(World.SECOND / 2);
     }
@@ -47,10 +71,9 @@ final class NearestReadProbe {
   }
 
   private void read(SimulatedNode node, RecordModel record) {
-    long requiredBeforeNanos =
-        Math.min(faults.availableSinceNanos(node.slot), world.nowNanos() - TOLERATED_LAG_NANOS);
+
     Optional<State> expected = record.certainState();
-    if (expected.isEmpty() || record.establishedNanos() >= requiredBeforeNanos) {
+    if (expected.isEmpty() || mayBeMissed(record, node.slot)) {
       return;
     }
     node.readLocally(
@@ -65,6 +88,20 @@ final class NearestReadProbe {
                     .formatted(node.slot, found, record.key, expected.get()));
           }
         });
+  }
+
+  private boolean mayBeMissed(RecordModel record, int slot) {
+    long writtenNanos = record.establishedNanos();
+    long ageNanos = world.nowNanos() - writtenNanos;
+    if (ageNanos <= MAX_STALE_NANOS) {
+      return true;
+    }
+    long availableSinceNanos = faults.availableSinceNanos(slot);
+    boolean hasReturnedSince =
+        availableSinceNanos != Long.MAX_VALUE && writtenNanos < availableSinceNanos;
+    return !hasReturnedSince
+        && ageNanos <= MAX_UNTOLD_NANOS
+        && world.untoldWrites.includes(slot, ShardId.of(record.key.key()), writtenNanos);
   }
 
   private boolean matches(Optional<LiveRecord> found, State expected) {

@@ -2,7 +2,6 @@ package network.wcn.simulator;
 
 import static network.wcn.simulator.run.Guarantee.COMMANDS_MATCH_THE_MODEL;
 import static network.wcn.simulator.run.Guarantee.KEY_SPACES_ARE_FENCED;
-import static network.wcn.simulator.run.Guarantee.STATUS_IS_TRUE;
 import static network.wcn.simulator.run.Guarantee.WRITES_ARE_DURABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,8 +45,6 @@ class KnownFailuresTest {
           ofCommands(356, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW, Hazard.OLDER_HASHES),
           ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
           ofCommands(201, KEY_SPACES_ARE_FENCED, Hazard.OLD_MACHINE, Hazard.KEY_SPACES),
-          ofPlain(203, Schedule.COMBINED, STATUS_IS_TRUE, Hazard.ONE_WAY_PARTITIONS),
-          ofPlain(255, Schedule.COMBINED, STATUS_IS_TRUE, Hazard.SUSPENDED_MACHINES),
           ofPlain(243, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {

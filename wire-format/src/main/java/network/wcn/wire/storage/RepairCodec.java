@@ -8,6 +8,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
@@ -47,7 +48,8 @@ public final class RepairCodec {
           RepairReply.Hashes.class,
           RepairReply.Rows.class,
           RepairReply.Failed.class,
-          RepairReply.Unsupported.class);
+          RepairReply.Unsupported.class,
+          RepairReply.Missed.class);
   private static final List<DatabaseGc.Health> HEALTH =
       List.of(
           DatabaseGc.Health.OK,
@@ -59,12 +61,26 @@ public final class RepairCodec {
 
   public static Bytes encodeRequest(RepairRequest request) {
     return PostcardWriter.encode(out -> {
-      out.variant(REQUESTS.indexOf(request.getClass()));
+      out.variant(
+          REQUESTS.indexOf(
+              request instanceof RepairRequest.GetMissed
+                  ? RepairRequest.Begin.class
+                  : request.getClass()));
       switch (request) {
         case RepairRequest.GetStatus unused -> {}
         case RepairRequest.RepairNow unused -> {}
         case RepairRequest.Rebuild unused -> {}
         case RepairRequest.Begin begin -> out.u64(begin.nowUnixSeconds());
+        case RepairRequest.GetMissed missed -> {
+          out.u64(missed.nowUnixSeconds());
+          Trailer.MAIN.write(
+              out,
+              Optional.of(missed),
+              (body, unused) -> {
+                body.u16(missed.slot());
+                body.u64(missed.acknowledgedMark());
+              });
+        }
         case RepairRequest.Hash hash -> {
           writeRange(out, hash.range());
           out.u8(hash.scale());
@@ -82,7 +98,12 @@ public final class RepairCodec {
           out.u64(node.generation());
           out.option(node.history(), GcStateCodec::writeHistory);
           writeProgress(out, node.progress());
-          RepairTrailer.of(node.history(), node.releases()).write(out);
+          RepairTrailer.of(
+                  node.history(),
+                  node.releases(),
+                  node.missed()
+                      .map(update -> new MissedShards(update.fetchedMark(), update.reported())))
+              .write(out);
         }
         case RepairRequest.Finalize(Release release) -> out.u32(release.number());
       }
@@ -93,7 +114,7 @@ public final class RepairCodec {
     PostcardReader in = new PostcardReader(payload);
     return switch (in.variant(REQUESTS.size())) {
       case 0 -> new RepairRequest.GetStatus();
-      case 1 -> new RepairRequest.Begin(in.u64());
+      case 1 -> readBegin(in);
       case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
       case 3 -> new RepairRequest.Read(readRange(in), in.list(1, PostcardReader::u16));
       case 4 -> new RepairRequest.Store(readRows(in));
@@ -104,6 +125,14 @@ public final class RepairCodec {
     };
   }
 
+  private static RepairRequest readBegin(PostcardReader in) {
+    long nowUnixSeconds = in.u64();
+    return Trailer.MAIN
+        .<RepairRequest>read(
+            in, body -> new RepairRequest.GetMissed(nowUnixSeconds, body.u16(), body.u64()))
+        .orElseGet(() -> new RepairRequest.Begin(nowUnixSeconds));
+  }
+
   private static RepairRequest readCheckIn(PostcardReader in) {
     long id = in.u64();
     boolean isConnected = in.bool();
@@ -112,7 +141,15 @@ public final class RepairCodec {
     RepairProgress progress = readProgress(in);
     RepairTrailer trailer = RepairTrailer.read(in);
     return new RepairRequest.CheckIn(
-        id, isConnected, generation, history.map(trailer::addTo), progress, trailer.releases());
+        id,
+        isConnected,
+        generation,
+        history.map(trailer::addTo),
+        progress,
+        trailer.releases(),
+        trailer
+            .missed()
+            .map(missed -> new RepairRequest.MissedUpdate(missed.shards(), missed.mark())));
   }
 
   public static Bytes encodeReply(RepairReply reply) {
@@ -127,7 +164,11 @@ public final class RepairCodec {
           writeProgress(out, status.progress());
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
-          RepairTrailer.of(Optional.of(status.history()), status.releases()).write(out);
+          RepairTrailer.of(
+                  Optional.of(status.history()),
+                  status.releases(),
+                  Optional.of(status.missed()).filter(missed -> !missed.equals(MissedShards.NONE)))
+              .write(out);
         }
         case RepairReply.Hashes hashes -> {
           GcStateCodec.writeMap(out, hashes.sums(), PostcardWriter::u64);
@@ -141,6 +182,10 @@ public final class RepairCodec {
         }
         case RepairReply.Failed failed -> out.string(failed.reason());
         case RepairReply.Unsupported unused -> {}
+        case RepairReply.Missed(var missed, boolean reachesCaller) -> {
+          RepairTrailer.writeMissed(out, missed);
+          out.bool(reachesCaller);
+        }
       }
     });
   }
@@ -160,7 +205,8 @@ public final class RepairCodec {
               in.option(ShardPageCodec::readKey));
       case 2 -> new RepairReply.Rows(readRows(in), in.bool());
       case 3 -> new RepairReply.Failed(in.string());
-      default -> new RepairReply.Unsupported();
+      case 4 -> new RepairReply.Unsupported();
+      default -> new RepairReply.Missed(RepairTrailer.readMissed(in), in.bool());
     };
   }
 
@@ -179,7 +225,8 @@ public final class RepairCodec {
         progress,
         health,
         isCallerLeader,
-        trailer.releases());
+        trailer.releases(),
+        trailer.missed().orElse(MissedShards.NONE));
   }
 
   private static void writeRange(PostcardWriter out, RepairRange range) {

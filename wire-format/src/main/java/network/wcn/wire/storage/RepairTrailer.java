@@ -5,39 +5,51 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * The fields that release 0.7.0 added to a check-in and to a repair status. They form a {@link
- * Trailer}, so that they cannot be confused with the database run that nodes append to every
+ * The fields that releases since 0.7.0 have added to a check-in and to a repair status. They form a
+ * {@link Trailer}, so that they cannot be confused with the database run that nodes append to every
  * request.
  *
  * @param fetchedSeconds one fetch time for each peer in the message's history
+ * @param missed since 0.8.0; in a check-in, the reported shards and the fetched mark
  */
-record RepairTrailer(List<Long> fetchedSeconds, Optional<ServerReleases> releases) {
-  static RepairTrailer of(Optional<RepairHistory> history, Optional<ServerReleases> releases) {
+record RepairTrailer(
+    List<Long> fetchedSeconds, Optional<ServerReleases> releases, Optional<MissedShards> missed) {
+  static RepairTrailer of(
+      Optional<RepairHistory> history,
+      Optional<ServerReleases> releases,
+      Optional<MissedShards> missed) {
     return new RepairTrailer(
         history.stream()
             .flatMap(known -> known.peers().values().stream())
             .map(RepairHistory.Peer::fetchedSeconds)
             .toList(),
-        releases);
+        releases,
+        missed);
   }
 
   /** Writes the trailer, unless it would add nothing to the message of release 0.6.0. */
   void write(PostcardWriter out) {
-    boolean isNeeded = releases.isPresent() || fetchedSeconds.stream().anyMatch(time -> time != 0);
+    boolean isNeeded =
+        releases.isPresent()
+            || missed.isPresent()
+            || fetchedSeconds.stream().anyMatch(time -> time != 0);
     Trailer.MAIN.write(
         out,
         Optional.of(this).filter(unused -> isNeeded),
         (body, unused) -> {
           body.list(fetchedSeconds, PostcardWriter::u64);
           body.option(releases, RepairTrailer::writeReleases);
+          missed.ifPresent(shards -> writeMissed(body, shards));
         });
   }
 
@@ -54,9 +66,23 @@ record RepairTrailer(List<Long> fetchedSeconds, Optional<ServerReleases> release
                 new RepairTrailer(
                     body.list(1, PostcardReader::u64),
                     body.option(in ->
-                        new ServerReleases(
-                            readRelease(in), in.option(RepairTrailer::readRelease)))))
-        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty()));
+                        new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease))),
+                    body.remaining() == 0 ? Optional.empty() : Optional.of(readMissed(body))))
+        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty(), Optional.empty()));
+  }
+
+  static void writeMissed(PostcardWriter out, MissedShards missed) {
+    out.u64(missed.mark());
+    out.option(
+        Optional.of(missed.shards()).filter(shards -> !shards.isEmpty()),
+        (to, shards) -> to.fixed(shards.toBytes()));
+  }
+
+  static MissedShards readMissed(PostcardReader in) {
+    return new MissedShards(
+        in.u64(),
+        in.option(from -> ShardSet.fromBytes(from.fixed(ShardSet.SIZE_BYTES)))
+            .orElse(ShardSet.EMPTY));
   }
 
   static Release readRelease(PostcardReader in) {

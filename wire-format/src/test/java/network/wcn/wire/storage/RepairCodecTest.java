@@ -1,5 +1,6 @@
 package network.wcn.wire.storage;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -20,6 +21,7 @@ import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
@@ -173,5 +175,39 @@ class RepairCodecTest {
         assertThrows(MalformedMessageException.class, () -> GcStateCodec.decode(damaged));
       }
     }
+  }
+
+  @Test
+  void reportsOfMissedWritesSurviveTheWire() {
+    MissedShards missed =
+        new MissedShards(-5, ShardSet.ALL.filter(shard -> shard.index() % 9 == 0));
+    List<RepairRequest> requests =
+        List.of(
+            new RepairRequest.GetMissed(7, 255, -5),
+            new RepairRequest.CheckIn(
+                9,
+                true,
+                3,
+                Optional.empty(),
+                PROGRESS,
+                Optional.empty(),
+                Optional.of(new RepairRequest.MissedUpdate(missed.shards(), 4))));
+    List<RepairReply> replies =
+        List.of(
+            new RepairReply.Missed(missed, false),
+            new RepairReply.Missed(MissedShards.NONE, true),
+            new RepairReply.Status(
+                3, 4, HISTORY, PROGRESS, DatabaseGc.Health.OK, true, Optional.empty(), missed));
+
+    assertThat(requests.stream().map(RepairCodec::encodeRequest).map(RepairCodec::decodeRequest))
+        .isEqualTo(requests);
+    assertThat(replies.stream().map(RepairCodec::encodeReply).map(RepairCodec::decodeReply))
+        .isEqualTo(replies);
+  }
+
+  @Test
+  void olderNodesReadTheRequestForMissedWritesAsABegin() {
+    assertThat(RepairCodec.encodeRequest(new RepairRequest.GetMissed(7, 2, 5)).toHex())
+        .startsWith(RepairCodec.encodeRequest(new RepairRequest.Begin(7)).toHex());
   }
 }

@@ -1,5 +1,6 @@
 package network.wcn.app.node.server;
 
+import dagger.Binds;
 import dagger.Module;
 import dagger.Provides;
 import java.time.Duration;
@@ -27,6 +28,7 @@ import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.membership.NodeFeatures;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.service.release.ReleaseMonitor;
+import network.wcn.app.node.service.repair.MissedWriteExchange;
 import network.wcn.app.node.service.repair.RepairRelay;
 import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.transfer.DataRelay;
@@ -35,6 +37,7 @@ import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
@@ -43,7 +46,7 @@ import network.wcn.port.time.WallClock;
 
 /** Provides a node's RPC services, and the background services that copy and compare data. */
 @Module
-final class ServicesModule {
+abstract class ServicesModule {
   private ServicesModule() {}
 
   @Provides
@@ -103,6 +106,7 @@ final class ServicesModule {
       Ticker ticker,
       DatabaseLinks database,
       HeartbeatExchange heartbeats,
+      MissedWriteExchange missedWrites,
       DataRelay relay,
       TransferPace pace,
       ClusterTracker tracker,
@@ -113,7 +117,7 @@ final class ServicesModule {
         relay,
         forwarder,
         heartbeats::serve,
-        new RepairRelay(tracker, replicas, database.bulk(), pace, clock, ticker),
+        new RepairRelay(tracker, replicas, database.bulk(), missedWrites, pace, clock, ticker),
         clock,
         ticker);
   }
@@ -136,6 +140,9 @@ final class ServicesModule {
     return service;
   }
 
+  @Binds
+  abstract WriteWatch.Listener missedWrites(MissedWriteExchange exchange);
+
   @Provides
   @Singleton
   static RepairService repair(
@@ -150,6 +157,7 @@ final class ServicesModule {
       ClusterTracker tracker,
       ForwardingLinks replicas,
       NearestReads nearestReads,
+      MissedWriteExchange missedWrites,
       CoordinatorService coordinator) {
     return lifecycle.closing(
         "repair",
@@ -157,6 +165,7 @@ final class ServicesModule {
             tracker,
             replicas,
             database.bulk(),
+            missedWrites,
             coordinator::startRepair,
             database.hints()::onCheckIn,
             nearestReads::setLease,

@@ -69,6 +69,9 @@ final class FakeRpcLink implements RpcLink {
     if (isClosed) {
       throw new LinkException(LinkException.Kind.CLOSED, "the link is closed");
     }
+    if (network.isBlocked(target.address().getPort())) {
+      throw new LinkException(LinkException.Kind.NOT_CONNECTED, "the port is blocked");
+    }
     if (current == null) {
       current =
           network

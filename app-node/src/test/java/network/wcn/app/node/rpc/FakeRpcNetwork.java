@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import network.wcn.domain.identity.PeerId;
@@ -26,6 +27,7 @@ import network.wcn.port.rpc.ServerSettings;
  */
 public final class FakeRpcNetwork {
   private final Map<Integer, FakeRpcServer> servers = new ConcurrentHashMap<>();
+  private final Set<Integer> blockedPorts = ConcurrentHashMap.newKeySet();
   private final AtomicInteger nextFreePort = new AtomicInteger(40_000);
 
   /** Returns a transport whose servers and links prove {@code identity}. */
@@ -41,6 +43,19 @@ public final class FakeRpcNetwork {
             .serve(
                 new ServerSettings("test", port, second, 10, 10, 10, 10, second, Priority.LOW),
                 List.of(service));
+  }
+
+  /** Lets no call reach {@code port}, as a firewall does. Its process can still call others. */
+  public void block(int port) {
+    blockedPorts.add(port);
+  }
+
+  public void unblock(int port) {
+    blockedPorts.remove(port);
+  }
+
+  boolean isBlocked(int port) {
+    return blockedPorts.contains(port);
   }
 
   Optional<FakeRpcServer> server(int port) {

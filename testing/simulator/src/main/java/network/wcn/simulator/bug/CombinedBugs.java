@@ -34,10 +34,22 @@ final class CombinedBugs {
               "false"),
           bug(
               "aReplicaAnswersAloneBeforeItHasCaughtUp",
-              2,
+              22,
               "CaughtUpLease",
-              "CatchUp.of(reply, neighbours) == CatchUp.COMPLETE",
-              "true"));
+              "CatchUp.ofFullRepair(reply, neighbours) == CatchUp.COMPLETE",
+              "true"),
+          bug(
+              "aReplicaJudgesItsOwnAbsence",
+              22,
+              "DatabaseGc",
+              "node.missed().ifPresent(update -> missed.addAll(update.reported()));",
+              ""),
+          bug(
+              "aCoordinatorKeepsAFailedWriteToItself",
+              22,
+              "WriteWatch",
+              "unreported.add(new Miss(slot, ShardId.of(key)));",
+              ""));
 
   private CombinedBugs() {}
 

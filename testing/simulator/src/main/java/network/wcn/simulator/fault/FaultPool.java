@@ -212,11 +212,12 @@ public final class FaultPool {
     if (isPartitioned) {
       world.partition(slot);
       world.wake();
-      world.pass(120 * World.SECOND); // Wait, because a replica does not notice a brief partition.
+      world.pass(120 * World.SECOND); // NearestReadProbe makes the brief outages.
     } else if (stopsNodesToo && world.conditions.has(Hazard.SUSPENDED_MACHINES)) {
       world.trace(() -> "operator " + slot + " is suspended");
       world.network.cutOff(slot);
       database(slot).suspend();
+      world.wake();
       world.pass(120 * World.SECOND);
     } else {
       world.trace(() -> "operator " + slot + (stopsNodesToo ? " stops" : " stops its database"));

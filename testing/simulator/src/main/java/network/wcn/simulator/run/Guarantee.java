@@ -30,7 +30,7 @@ public enum Guarantee {
   STALE_VIEWS_DELETE_NOTHING("a node with an outdated view drops no shard that its operator holds"),
   NODES_COUNT_FOR_THEIR_OPERATOR("a node counts for its operator, whoever else lists it"),
   ONE_LIAR_IS_TOLERATED("one lying operator makes no operation fail"),
-  NEAREST_READS_ARE_RECENT("a nearest read misses no write from a replica's outage"),
+  NEAREST_READS_ARE_RECENT("a nearest read is no more stale than the manual states"),
   REORGANISATIONS_LOSE_NO_SHARD("a reorganisation of the chain finds every shard where it was"),
   LIMITS_HOLD("no operation is served beyond a limit that the pages state"),
   WORK_IS_BOUNDED("a request makes a bounded number of calls, and all of them end");

@@ -20,9 +20,9 @@ public enum Hazard {
   /** A namespace is handed over to a key space. */
   KEY_SPACES(/* isKnownToFail= */ false),
   /** A machine can call the others, but nobody can call it. */
-  ONE_WAY_PARTITIONS(/* isKnownToFail= */ true),
+  ONE_WAY_PARTITIONS(/* isKnownToFail= */ false),
   /** A machine is suspended, and its monotonic clock stands still. */
-  SUSPENDED_MACHINES(/* isKnownToFail= */ true),
+  SUSPENDED_MACHINES(/* isKnownToFail= */ false),
   /** Clients change the TTLs of records that replicas of the reference hold. */
   TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ true);
 

@@ -5,6 +5,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -20,6 +21,7 @@ final class SimulatedCoordination {
 
   private final World world;
   private final Coordination coordination;
+  private final WriteWatch writes;
   private final Caller caller;
   private final BooleanSupplier isAlive;
   private final Consumer<StorageResponse> answer;
@@ -40,11 +42,13 @@ final class SimulatedCoordination {
   SimulatedCoordination(
       World world,
       Coordination coordination,
+      WriteWatch.Listener missedWrites,
       Caller caller,
       BooleanSupplier isAlive,
       Consumer<StorageResponse> answer) {
     this.world = world;
     this.coordination = coordination;
+    this.writes = new WriteWatch(missedWrites);
     this.caller = caller;
     this.isAlive = isAlive;
     this.answer = answer;
@@ -83,6 +87,7 @@ final class SimulatedCoordination {
               Guarantee.ANSWERS_COME_IN_TIME, "an operation was answered twice");
         }
         answered = true;
+        writes.onAnswered();
         answer.accept(response);
       }
       case CoordinatorEffect.WakeAfter(int wake, var delay) ->
@@ -93,10 +98,17 @@ final class SimulatedCoordination {
           throw new SimulationException(
               Guarantee.WORK_IS_BOUNDED, ask.request() + " is call " + call);
         }
+        StorageRequest message = ask.message();
         caller.call(
             ask.replica(),
-            ask.message(),
-            reply -> handleEvent(() -> coordination.onReply(call, reply)));
+            message,
+            reply ->
+                handleEvent(() -> {
+                  if (WriteWatch.appliesTo(ask.request())) {
+                    writes.onReply(ask.replica(), message.operation().key(), reply);
+                  }
+                  return coordination.onReply(call, reply);
+                }));
       }
     }
   }

@@ -82,6 +82,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
             new SimulatedCoordination(
                 world,
                 Coordination.of(operation, world.readsAskAll() ? context.forRepair() : context),
+                world.untoldWrites::onNeverTold,
                 (slot, request, whenEnded) -> {
                   DirectRequest direct =
                       new DirectRequest(SimulatedChain.id(slot), migrationId, request);

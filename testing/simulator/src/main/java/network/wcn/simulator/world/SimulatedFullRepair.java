@@ -11,7 +11,9 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.Neighbours;
+import network.wcn.domain.repair.PeerReports;
 import network.wcn.domain.repair.RepairDriver;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
@@ -39,6 +41,8 @@ final class SimulatedFullRepair {
   private long leaseClock;
 
   private boolean isWorking;
+  private Optional<Moment> agreedAt = Optional.empty();
+  private Moment checkedInAt = new Moment(0, 0);
 
   SimulatedFullRepair(World world, int slot) {
     this.world = world;
@@ -90,11 +94,19 @@ final class SimulatedFullRepair {
     if (!current.isViewConfirmed() && node.viewEvidence().confirms(node.view().contract(), slot)) {
       current.onViewConfirmed();
     }
-    RepairRequest request = current.checkIn(this::isReachable, node.isClockWrong());
+    world.operator(slot).nodes.stream()
+        .filter(each -> !each.equals(node) && each.isUp())
+        .forEach(follower -> checkInAsFollower(follower, current.neighbours()));
+    PeerReports.Delivery delivery = node.reports().collect(current.neighbours());
+    agreedAt = delivery.agreedAt();
+    checkedInAt = node.now();
+    RepairRequest request =
+        current.checkIn(this::isReachable, node.isClockWrong(), delivery.missed().shards());
     RepairReply reply = ask(slot, request);
     world.operator(slot).nodes.forEach(each -> each.onCheckIn(reply));
-    node.setLease(CaughtUpLease.of(reply, current.neighbours(), node.database().monotonicNanos()));
+    node.setLease(CaughtUpLease.of(reply, current.neighbours(), agreedAt));
     if (reply instanceof RepairReply.Status status) {
+      node.reports().onDelivered(delivery);
       current.onStatus(status, node.clock.unixSeconds());
     }
     if (!isWorking) {
@@ -102,11 +114,36 @@ final class SimulatedFullRepair {
     }
   }
 
-  /** Returns what the operator's status says about missed writes. */
+  /**
+   * Lets a node that runs no repairs check in. To save time, it does so only with missed writes to
+   * report.
+   */
+  private void checkInAsFollower(SimulatedNode follower, Neighbours neighbours) {
+    if (follower.reports().missedWrites.untold(slot).isEmpty()) {
+      return;
+    }
+    PeerReports.Delivery delivery = follower.reports().collect(neighbours);
+    RepairRequest request =
+        new RepairDriver(-1, neighbours)
+            .checkIn(this::isReachable, follower.isClockWrong(), delivery.missed().shards());
+    if (ask(slot, request) instanceof RepairReply.Status) {
+      follower.reports().onDelivered(delivery);
+    }
+  }
+
+  /**
+   * Returns what the operator's status says about missed writes. The time since the latest check-in
+   * does not count, because an idle simulation skips check-ins, unless the machine was suspended.
+   */
   CatchUp catchUp() {
+    Moment now = node.now();
+    long runningSeconds = (now.nanos() - checkedInAt.nanos()) / World.SECOND;
+    Moment withoutIdleTime = new Moment(checkedInAt.nanos(), now.unixSeconds() - runningSeconds);
     return driver
         .filter(known -> known.neighbours().haveKeyspaceOf(node.view()))
-        .map(known -> CatchUp.of(node.database().gc.statusReply(), known.neighbours()))
+        .map(known ->
+            CatchUp.of(
+                node.database().gc.statusReply(), known.neighbours(), agreedAt, withoutIdleTime))
         .orElse(CatchUp.RUNNING);
   }
 
@@ -151,7 +188,7 @@ final class SimulatedFullRepair {
 
   private Optional<SimulatedNode> servingNode(int operator) {
     return world.operator(operator).nodes.stream()
-        .filter(each -> each.isUp() && each.mayUseDatabase() && !each.database().isSuspended())
+        .filter(each -> each.isUp() && each.mayUseDatabase())
         .findFirst();
   }
 

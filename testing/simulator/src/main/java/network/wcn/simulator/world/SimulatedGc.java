@@ -132,7 +132,10 @@ public final class SimulatedGc {
                       .toList())
               ? gc.status()
               : new RepairReply.Failed("the disk is full");
-      case RepairRequest.RepairNow _, RepairRequest.Rebuild _, RepairRequest.Finalize _ ->
+      case RepairRequest.RepairNow _,
+          RepairRequest.GetMissed _,
+          RepairRequest.Rebuild _,
+          RepairRequest.Finalize _ ->
           throw new IllegalStateException("no simulated node sends " + request);
     };
   }

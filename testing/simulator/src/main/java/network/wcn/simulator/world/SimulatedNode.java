@@ -22,6 +22,7 @@ import network.wcn.domain.membership.ViewSuccession;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.CaughtUpLease;
+import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
@@ -56,6 +57,7 @@ public final class SimulatedNode {
   private SimulatedRoutes routes;
   private SimulatedRepairBudget repairs;
   private SimulatedHints hints;
+  private SimulatedReports reports;
   private SimulatedDatabase database;
   private SimulatedAdmission admission;
 
@@ -92,6 +94,7 @@ public final class SimulatedNode {
     this.database = operator.database;
     this.repairs = new SimulatedRepairBudget(world);
     this.hints = new SimulatedHints(world);
+    this.reports = new SimulatedReports(world, this);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
     this.clock = world.clocks.newClock();
     ClusterViewReader reader = world.chain.reader(world.isOldMachine(slot));
@@ -186,6 +189,7 @@ public final class SimulatedNode {
   /** Returns whether the database is up, and serves this node. */
   public boolean mayUseDatabase() {
     return database.isUp()
+        && !database.isSuspended()
         && ownershipChecks.map(SimulatedOwnershipChecks::isAdmitted).orElse(!isUpgraded);
   }
 
@@ -222,6 +226,8 @@ public final class SimulatedNode {
       lease = Optional.empty();
       repairs = new SimulatedRepairBudget(world);
       hints = new SimulatedHints(world);
+      world.untoldWrites.onCrash(reports.missedWrites);
+      reports = new SimulatedReports(world, this);
       routes.close();
       routes = new SimulatedRoutes(world, Optional.of(this));
       ownershipChecks.ifPresent(SimulatedOwnershipChecks::end);
@@ -483,7 +489,7 @@ public final class SimulatedNode {
    */
   public void readLocally(Operation read, Consumer<StorageResponse> answer) {
     boolean isCaughtUp =
-        lease.filter(granted -> granted.isValid(view, database.monotonicNanos())).isPresent();
+        lease.filter(granted -> granted.covers(ShardId.of(read.key()), view, now())).isPresent();
     NearestRead route =
         NearestRead.decide(
             view,
@@ -494,6 +500,14 @@ public final class SimulatedNode {
     if (route == NearestRead.LOCAL && !database.isSuspended()) {
       run(read, Coordination.ofNearest(read, slot, context(read), view), answer);
     }
+  }
+
+  SimulatedReports reports() {
+    return reports;
+  }
+
+  Moment now() {
+    return new Moment(database.monotonicNanos(), clock.unixSeconds());
   }
 
   void setLease(Optional<CaughtUpLease> newest) {
@@ -516,7 +530,12 @@ public final class SimulatedNode {
         (replica, request, whenEnded) -> call(replica, request, deadlineNanos, whenEnded);
     SimulatedCoordination running =
         new SimulatedCoordination(
-            world, coordination, caller, () -> isAlive(incarnationAtStart), answer);
+            world,
+            coordination,
+            reports.missedWrites,
+            caller,
+            () -> isAlive(incarnationAtStart),
+            answer);
     running.begin();
     world.after(DEADLINE_NANOS, running::onDeadline);
     world.after(DEADLINE_NANOS + World.MILLI, () -> running.checkAnswered(operation));

@@ -33,6 +33,7 @@ public final class World {
   public final List<SimulatedOperator> operators = new ArrayList<>();
   public final SimulatedChain chain;
   public final SimulatedQuota quota = new SimulatedQuota();
+  public final UntoldWrites untoldWrites = new UntoldWrites(this);
 
   /**
    * Whether some clients call replicas directly, routes are partitioned, and calls are forwarded.

@@ -125,6 +125,8 @@ public final class RepairRequests implements RpcService, AutoCloseable {
           threads.execute(FatalErrors.reporting(() -> answer(call, finalizeAt(release))));
       case RepairRequest.RepairNow _ -> answer(call, gc.requestRepair());
       case RepairRequest.Begin _ -> answer(call, runUnlessRebuilding(gc::status));
+      case RepairRequest.GetMissed _ ->
+          answer(call, new RepairReply.Failed("this is a request for a node"));
       case RepairRequest.Hash hash -> answerLater(call, () -> scan.hash(hash));
       case RepairRequest.Read read -> answerLater(call, () -> scan.read(read));
       case RepairRequest.Store(var rows) -> answerLater(call, () -> store(rows));

@@ -27,6 +27,7 @@ import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
+import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
@@ -62,6 +63,7 @@ public final class CoordinatorService implements RpcService {
   private final QuotaGate quotas;
   private final OperatorLinks replicas;
   private final NearestReads nearestReads;
+  private final WriteWatch.Listener missedWrites;
   private final Timer timer;
   private final WallClock clock;
   private final ClockCheck clockCheck;
@@ -79,6 +81,7 @@ public final class CoordinatorService implements RpcService {
       QuotaGate quotas,
       OperatorLinks replicas,
       NearestReads nearestReads,
+      WriteWatch.Listener missedWrites,
       Timer timer,
       WallClock clock,
       ClockCheck clockCheck,
@@ -89,6 +92,7 @@ public final class CoordinatorService implements RpcService {
     this.quotas = quotas;
     this.replicas = replicas;
     this.nearestReads = nearestReads;
+    this.missedWrites = missedWrites;
     this.timer = timer;
     this.clock = clock;
     this.clockCheck = clockCheck;
@@ -185,7 +189,9 @@ public final class CoordinatorService implements RpcService {
     CoordinationContext context =
         context(view, operation, clock.unixMicros()).withOverload(hasWaited);
     OptionalInt replica =
-        isNearest ? nearestReads.replicaFor(operation, view) : OptionalInt.empty();
+        isNearest
+            ? nearestReads.replicaFor(operation, view, context.nowUnixSeconds())
+            : OptionalInt.empty();
     return replica.isPresent()
         ? Coordination.ofNearest(operation, replica.getAsInt(), context, view)
         : Coordination.of(operation, context, view);
@@ -215,7 +221,16 @@ public final class CoordinatorService implements RpcService {
 
   private void begin(Coordination machine, Deadline deadline, Consumer<StorageResponse> client) {
 
-    new RunningOperation(machine, replicas, timer, ticker, deadline, client, counters).begin();
+    new RunningOperation(
+            machine,
+            new WriteWatch(missedWrites),
+            replicas,
+            timer,
+            ticker,
+            deadline,
+            client,
+            counters)
+        .begin();
   }
 
   private CoordinationContext context(ClusterView view, Operation operation, long nowMicros) {

@@ -13,6 +13,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.repair.CaughtUpLease;
+import network.wcn.domain.repair.Moment;
 import network.wcn.domain.replication.quorum.NearestRead;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
@@ -46,11 +47,12 @@ public final class NearestReads {
    * Returns the slot of the replica that may answer {@code read} alone, or empty if a majority
    * must.
    */
-  OptionalInt replicaFor(Operation read, ClusterView view) {
+  OptionalInt replicaFor(Operation read, ClusterView view, long nowUnixSeconds) {
+    ShardId shard = ShardId.of(read.key());
+    Moment now = new Moment(ticker.nanos(), nowUnixSeconds);
     OptionalInt ownSlot = replicas.ownSlot();
-    boolean isCaughtUp = lease.filter(granted -> granted.isValid(view, ticker.nanos())).isPresent();
-    NearestRead route =
-        NearestRead.decide(view, ShardId.of(read.key()), ownSlot, isCaughtUp, replicas::reaches);
+    boolean isCaughtUp = lease.filter(granted -> granted.covers(shard, view, now)).isPresent();
+    NearestRead route = NearestRead.decide(view, shard, ownSlot, isCaughtUp, replicas::reaches);
     Objects.requireNonNull(counters.get(route)).increment();
     return route == NearestRead.LOCAL ? ownSlot : OptionalInt.empty();
   }

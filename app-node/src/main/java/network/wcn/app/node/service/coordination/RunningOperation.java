@@ -18,6 +18,7 @@ import network.wcn.domain.Payload;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
@@ -42,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunningOperation {
   private final Coordination machine;
+  private final WriteWatch writes;
   private final OperatorLinks replicas;
   private final Timer timer;
   private final Ticker ticker;
@@ -94,13 +96,14 @@ final class RunningOperation {
   private sealed interface Event {
     record Begin() implements Event {}
 
-    record Reply(int call, ReplicaReply reply) implements Event {}
+    record Reply(Call call, ReplicaReply reply) implements Event {}
 
     record Wake(int wake) implements Event {}
   }
 
   RunningOperation(
       Coordination machine,
+      WriteWatch writes,
       OperatorLinks replicas,
       Timer timer,
       Ticker ticker,
@@ -108,6 +111,7 @@ final class RunningOperation {
       Consumer<StorageResponse> client,
       Counters counters) {
     this.machine = machine;
+    this.writes = writes;
     this.replicas = replicas;
     this.timer = timer;
     this.ticker = ticker;
@@ -132,7 +136,12 @@ final class RunningOperation {
       List<CoordinatorEffect> effects =
           switch (next) {
             case Event.Begin _ -> machine.begin();
-            case Event.Reply(int call, ReplicaReply reply) -> machine.onReply(call, reply);
+            case Event.Reply(Call call, ReplicaReply reply) -> {
+              if (call.isWrite) {
+                writes.onReply(call.slot, call.operation.key(), reply);
+              }
+              yield machine.onReply(call.callId, reply);
+            }
             case Event.Wake(int wake) -> machine.onWake(wake);
           };
       effects.forEach(this::carryOut);
@@ -155,6 +164,7 @@ final class RunningOperation {
       case CoordinatorEffect.Ask ask -> send(ask);
       case CoordinatorEffect.Answer(StorageResponse response) -> {
         counters.count(response);
+        writes.onAnswered();
         alarms.forEach(Alarm::cancel);
         client.accept(response);
       }
@@ -205,6 +215,8 @@ final class RunningOperation {
 
   private final class Call implements OperatorLink.Listener {
     private final int callId;
+    private final int slot;
+    private final boolean isWrite;
     private final Operation operation;
     private final boolean isRepair;
     private final OperatorLink operator;
@@ -212,6 +224,8 @@ final class RunningOperation {
 
     Call(CoordinatorEffect.Ask ask, Operation operation, OperatorLink operator) {
       this.callId = ask.call();
+      this.slot = ask.replica();
+      this.isWrite = WriteWatch.appliesTo(ask.request());
       this.operation = operation;
       this.isRepair = ask.request() instanceof ReplicaRequest.Repair;
       this.operator = operator;
@@ -238,7 +252,7 @@ final class RunningOperation {
       if (isRepair && !reply.isDone()) {
         counters.failedRepairs().increment();
       }
-      dispatch(new Event.Reply(callId, reply));
+      dispatch(new Event.Reply(this, reply));
     }
   }
 }

@@ -127,6 +127,11 @@ public final class OperatorLink implements OperatorRoute<RpcLink> {
     new RunningCall(machine, null, method, request, intercepted, ticker).begin();
   }
 
+  /** Returns the links to all connected nodes. */
+  public List<RpcLink> allOpen() {
+    return links.stream().filter(RpcLink::isOpen).toList();
+  }
+
   /** Returns the next connected node in the rotation, if there is one. */
   public Optional<RpcLink> anyOpen() {
     synchronized (nodes) {

@@ -29,14 +29,14 @@ public final class RepairCalls {
    * or a failure.
    */
   public static RepairReply ask(RpcLink link, RepairRequest request, Ticker ticker) {
+    return ask(link, request, Deadline.after(ticker, TIMEOUT));
+  }
+
+  static RepairReply ask(RpcLink link, RepairRequest request, Deadline deadline) {
     RpcMethod method =
         link.target().api() == Api.DATABASE ? StorageMethod.REPAIR_DATABASE : StorageMethod.REPAIR;
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
-    link.call(
-        method,
-        RepairCodec.encodeRequest(request),
-        Deadline.after(ticker, TIMEOUT),
-        CallOutcome.completing(answer));
+    link.call(method, RepairCodec.encodeRequest(request), deadline, CallOutcome.completing(answer));
     try {
       return RepairCodec.decodeReply(answer.get());
     } catch (ExecutionException e) {

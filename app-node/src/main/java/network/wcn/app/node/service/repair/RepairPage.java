@@ -55,6 +55,7 @@ public final class RepairPage {
     }
     metrics.gauge("wcn_node_catch_up_compared_records", () -> (double) progress().compared());
     metrics.gauge("wcn_node_catch_up_fetched_records", () -> (double) progress().fetched());
+    metrics.gauge("wcn_node_missed_shards", this::missedShards);
     metrics.gauge("wcn_node_gc_held_bytes", () -> (double) heldBytes());
     timer.every(
         POLL_INTERVAL,
@@ -100,6 +101,10 @@ public final class RepairPage {
 
   private RepairProgress progress() {
     return service.status().map(RepairReply.Status::progress).orElse(RepairProgress.NONE);
+  }
+
+  private int missedShards() {
+    return service.status().map(status -> status.missed().shards().count()).orElse(0);
   }
 
   private long heldBytes() {

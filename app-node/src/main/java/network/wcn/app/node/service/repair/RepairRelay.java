@@ -31,6 +31,7 @@ public final class RepairRelay implements CallHandler {
   private final ViewSource views;
   private final OperatorLinks replicas;
   private final RpcLink database;
+  private final MissedWriteExchange missedWrites;
   private final TransferPace pace;
   private final WallClock clock;
   private final Ticker ticker;
@@ -40,12 +41,14 @@ public final class RepairRelay implements CallHandler {
       ViewSource views,
       OperatorLinks replicas,
       RpcLink database,
+      MissedWriteExchange missedWrites,
       TransferPace pace,
       WallClock clock,
       Ticker ticker) {
     this.views = views;
     this.replicas = replicas;
     this.database = database;
+    this.missedWrites = missedWrites;
     this.pace = pace;
     this.clock = clock;
     this.ticker = ticker;
@@ -75,6 +78,9 @@ public final class RepairRelay implements CallHandler {
             clock.unixSeconds());
     if (refusal.isPresent()) {
       return RepairCodec.encodeReply(new RepairReply.Failed(refusal.get()));
+    }
+    if (request instanceof RepairRequest.GetMissed missed) {
+      return RepairCodec.encodeReply(missedWrites.report(missed));
     }
     if (!(request instanceof RepairRequest.Hash || request instanceof RepairRequest.Read)) {
       return RepairCodec.encodeReply(RepairCalls.ask(database, request, ticker));

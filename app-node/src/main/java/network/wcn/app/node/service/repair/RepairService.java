@@ -22,7 +22,9 @@ import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.Neighbours;
+import network.wcn.domain.repair.PeerReports;
 import network.wcn.domain.repair.RepairDriver;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
@@ -39,9 +41,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs anti-entropy for the operator's database, as the {@link RepairDriver} directs.
  *
- * <p>One thread regularly checks in with the database: it reports the repair history, and learns
- * whether this node holds the repair lease. A second thread runs the sessions that compare the
- * database with other replicas.
+ * <p>One thread regularly checks in with the database: it reports the repair history and the writes
+ * that other nodes have seen it miss, and learns whether this node holds the repair lease. A second
+ * thread runs the sessions that compare the database with other replicas.
  */
 public final class RepairService implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(RepairService.class);
@@ -52,6 +54,7 @@ public final class RepairService implements AutoCloseable {
   private final ViewSource views;
   private final OperatorLinks replicas;
   private final RpcLink database;
+  private final MissedWriteExchange missedWrites;
   private final Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead;
   private final Consumer<RepairReply> onReply;
   private final Consumer<Optional<CaughtUpLease>> onLease;
@@ -73,6 +76,12 @@ public final class RepairService implements AutoCloseable {
   private volatile long latestReplyNanos;
 
   /**
+   * Written after {@link #latestReply} and read before it, so that it never vouches for an older
+   * reply.
+   */
+  private volatile Optional<Moment> agreedAt = Optional.empty();
+
+  /**
    * Creates the service without starting it.
    *
    * @param quorumRead starts a read that repairs the record on all replicas
@@ -83,6 +92,7 @@ public final class RepairService implements AutoCloseable {
       ViewSource views,
       OperatorLinks replicas,
       RpcLink database,
+      MissedWriteExchange missedWrites,
       Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead,
       Consumer<RepairReply> onReply,
       Consumer<Optional<CaughtUpLease>> onLease,
@@ -95,6 +105,7 @@ public final class RepairService implements AutoCloseable {
     this.views = views;
     this.replicas = replicas;
     this.database = database;
+    this.missedWrites = missedWrites;
     this.quorumRead = quorumRead;
     this.onReply = onReply;
     this.onLease = onLease;
@@ -140,6 +151,7 @@ public final class RepairService implements AutoCloseable {
     boolean isConfirmed =
         activeDriver.isViewConfirmed()
             || viewEvidence.get().confirms(view.contract(), slot.getAsInt());
+    PeerReports.Delivery delivery = missedWrites.collect(view, activeDriver.neighbours(), now());
     RepairRequest request;
     synchronized (activeDriver) {
       if (isConfirmed) {
@@ -147,19 +159,21 @@ public final class RepairService implements AutoCloseable {
       }
       request =
           activeDriver
-              .checkIn(replicas::reaches, clockCheck.isWrong())
+              .checkIn(replicas::reaches, clockCheck.isWrong(), delivery.missed().shards())
               .withReleases(releases.get());
     }
-    long requestNanos = ticker.nanos();
+
     RepairReply reply = RepairCalls.ask(database, request, ticker);
-    onLease.accept(CaughtUpLease.of(reply, activeDriver.neighbours(), requestNanos));
+    onLease.accept(CaughtUpLease.of(reply, activeDriver.neighbours(), delivery.agreedAt()));
     if (reply instanceof RepairReply.Status status) {
+      missedWrites.onDelivered(delivery);
       synchronized (activeDriver) {
         activeDriver.onStatus(status, clock.unixSeconds());
       }
       if (!status.isCaughtUp()) {
         LockSupport.unpark(repairThread);
-      } else if (CatchUp.of(status, activeDriver.neighbours()) == CatchUp.COMPLETE
+      } else if (CatchUp.of(status, activeDriver.neighbours(), delivery.agreedAt(), now())
+              == CatchUp.COMPLETE
           && catchUp() != CatchUp.COMPLETE) {
         log.atInfo()
             .addKeyValue("fetched_records", status.progress().fetched())
@@ -169,9 +183,14 @@ public final class RepairService implements AutoCloseable {
     onReply.accept(reply);
     latestReply = reply;
     latestReplyNanos = ticker.nanos();
+    agreedAt = delivery.agreedAt();
     return reply instanceof RepairReply.Unsupported || !isConfirmed
         ? SLOW_POLL_INTERVAL
         : POLL_INTERVAL;
+  }
+
+  private Moment now() {
+    return new Moment(ticker.nanos(), clock.unixSeconds());
   }
 
   private Duration step() {
@@ -206,7 +225,7 @@ public final class RepairService implements AutoCloseable {
     }
     if (step instanceof RepairSession.Step.Advanced(var progress)) {
       fetchedRecords.add(progress.fetched());
-    } else if (step instanceof RepairSession.Step.Finished) {
+    } else if (step instanceof RepairSession.Step.Finished && repair.isFull()) {
       LockSupport.unpark(checkInThread);
     }
     return pause;
@@ -248,11 +267,12 @@ public final class RepairService implements AutoCloseable {
         || replicas.ownSlot().stream().noneMatch(keyspace.members()::contains)) {
       return CatchUp.COMPLETE;
     }
+    Optional<Moment> agreement = agreedAt;
     RepairReply reply = latestReply;
     boolean isOutdated = reply instanceof RepairReply.Status && status().isEmpty();
     return driver
         .filter(activeDriver -> !isOutdated && activeDriver.neighbours().haveKeyspaceOf(view))
-        .map(activeDriver -> CatchUp.of(reply, activeDriver.neighbours()))
+        .map(activeDriver -> CatchUp.of(reply, activeDriver.neighbours(), agreement, now()))
         .orElse(CatchUp.RUNNING);
   }
 
@@ -260,6 +280,10 @@ public final class RepairService implements AutoCloseable {
   Optional<String> problem(int slot) {
     if (!replicas.operator(slot).isReachable()) {
       return Optional.of("it cannot be reached");
+    }
+    if (missedWrites.isUnreachableFrom(slot)) {
+      return Optional.of(
+          "it cannot connect to this replica; check that the firewall admits inbound UDP");
     }
     return driver.flatMap(activeDriver -> {
       synchronized (activeDriver) {

@@ -116,6 +116,7 @@ class AuthServiceTest {
             new QuotaGate(Ticker.system()),
             new FakeReplicas(),
             new NearestReads(new FakeReplicas(), Ticker.system(), Metrics.none()),
+            (_, _) -> {},
             timer,
             clock,
             TestNetwork.CLOCKS,

@@ -221,6 +221,7 @@ class ComparedDatabasesTest {
             new QuotaGate(ticker),
             replicas,
             new NearestReads(replicas, ticker, Metrics.none()),
+            (_, _) -> {},
             timer,
             clock,
             TestNetwork.CLOCKS,

@@ -69,6 +69,7 @@ class CoordinatorServiceTest {
         new QuotaGate(Ticker.system()),
         asked,
         new NearestReads(asked, Ticker.system(), metrics),
+        (_, _) -> {},
         timer,
         TestNetwork.CLOCK,
         clocks,

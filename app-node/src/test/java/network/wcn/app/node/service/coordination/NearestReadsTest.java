@@ -16,11 +16,14 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.usage.QuotaGate;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.CaughtUpLease;
+import network.wcn.domain.repair.Moment;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.storage.Merge;
@@ -39,6 +42,7 @@ class NearestReadsTest {
   private static final RecordKey KEY =
       new RecordKey.Single(TestNetwork.NAMESPACE, Bytes.utf8("key"));
   private static final Operation GET = new Operation.Get(KEY);
+  private static final Moment START = new Moment(0, TestNetwork.CLOCK.unixSeconds());
 
   private final TestNetwork network = new TestNetwork();
   private final FakeReplicas replicas = new FakeReplicas();
@@ -53,6 +57,7 @@ class NearestReadsTest {
           new QuotaGate(Ticker.system()),
           replicas,
           nearest,
+          (_, _) -> {},
           timer,
           TestNetwork.CLOCK,
           TestNetwork.CLOCKS,
@@ -65,7 +70,7 @@ class NearestReadsTest {
         StoredRecord.value(Bytes.utf8("value"), TestNetwork.IN_AN_HOUR, TestNetwork.VERSION);
     IntStream.range(1, 5)
         .forEach(slot -> replicas.store(slot).apply(List.of(new Merge(KEY, value))));
-    nearest.setLease(Optional.of(new CaughtUpLease(0, false, 0)));
+    nearest.setLease(Optional.of(new CaughtUpLease(0, false, ShardSet.EMPTY, START)));
   }
 
   @AfterEach
@@ -105,14 +110,32 @@ class NearestReadsTest {
   }
 
   @Test
-  void aNodeThatWasSuspendedDoesNotRelyOnItsLease() {
-    nanos.set(Duration.ofSeconds(3).toNanos());
+  void onlyTheShardsWithMissedWritesNeedAMajority() {
+    ShardSet ofKey = ShardSet.ALL.filter(ShardId.of(KEY.key())::equals);
+    nearest.setLease(Optional.of(new CaughtUpLease(0, false, ShardSet.ALL.without(ofKey), START)));
+    assertFalse(findsRecord());
+
+    nearest.setLease(Optional.of(new CaughtUpLease(0, false, ofKey, START)));
+    assertTrue(findsRecord());
+  }
+
+  @Test
+  void aMachineThatWasSuspendedDoesNotRelyOnItsLease() {
+    Moment beforeSuspension = new Moment(0, START.unixSeconds() - 6);
+    nearest.setLease(Optional.of(new CaughtUpLease(0, false, ShardSet.EMPTY, beforeSuspension)));
+
+    assertTrue(findsRecord());
+  }
+
+  @Test
+  void aLeaseEndsAfterFiveSeconds() {
+    nanos.set(Duration.ofSeconds(5).toNanos());
     assertTrue(findsRecord());
   }
 
   @Test
   void aLeaseOfAnotherKeyspaceDoesNotCount() {
-    nearest.setLease(Optional.of(new CaughtUpLease(1, false, 0)));
+    nearest.setLease(Optional.of(new CaughtUpLease(1, false, ShardSet.EMPTY, START)));
     assertTrue(findsRecord());
   }
 

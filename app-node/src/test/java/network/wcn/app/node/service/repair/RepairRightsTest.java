@@ -61,4 +61,10 @@ class RepairRightsTest {
                 new RepairRequest.Begin(NOW), view, node, 1, false, _ -> false, NOW))
         .isPresent();
   }
+
+  @Test
+  void aNodeMayAcknowledgeOnlyTheMissedWritesOfItsOwnOperator() {
+    assertThat(refusal(new RepairRequest.GetMissed(NOW, 0, 1), node, 1)).isEmpty();
+    assertThat(refusal(new RepairRequest.GetMissed(NOW, 2, 1), node, 1)).isPresent();
+  }
 }

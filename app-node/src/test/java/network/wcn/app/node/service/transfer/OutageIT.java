@@ -5,6 +5,7 @@ import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -153,6 +154,25 @@ class OutageIT extends InProcessNetwork {
     awaitReady();
 
     assertNothingIsLostOrBack(0);
+  }
+
+  @Test
+  void aReplicaBehindAOneWayFirewallHasCaughtUpOnlyOnceItHasTheWrites() throws Exception {
+    placeOnThree();
+    start(0, 1, 2);
+    awaitReady();
+    set(DELETED);
+    awaitMetric(1, "wcn_node_caught_up 1");
+
+    rpc.block(nodePort(1));
+    set(KEPT);
+    write(new Operation.Del(DELETED, new RecordVersion(clock.unixMicros())));
+    awaitMetric(1, "wcn_node_caught_up 0");
+    rpc.unblock(nodePort(1));
+    awaitMetric(1, "wcn_node_caught_up 1");
+
+    assertTrue(holdsValue(1, KEPT));
+    assertFalse(holdsValue(1, DELETED));
   }
 
   /** Leaves a stopped database as it would be after it has given up operator 1 and run GC. */

@@ -1,0 +1,67 @@
+package network.wcn.domain.repair;
+
+import java.util.ArrayList;
+import java.util.List;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+
+/**
+ * Finds the replicas that have missed one operation's write: those that did not acknowledge it
+ * although another replica did.
+ *
+ * <p>None is reported before the operation is answered. Otherwise it could compare the shard with
+ * its peers before they have the write, and find no difference.
+ *
+ * <p>Not thread-safe.
+ */
+public final class WriteWatch {
+  /** Receives the missed writes. */
+  @FunctionalInterface
+  public interface Listener {
+    void onMissed(int slot, ShardId shard);
+  }
+
+  private record Miss(int slot, ShardId shard) {}
+
+  private final Listener listener;
+  private final List<Miss> unreported = new ArrayList<>(0);
+  private boolean isStoredAnywhere;
+  private boolean isAnswered;
+
+  public WriteWatch(Listener listener) {
+    this.listener = listener;
+  }
+
+  /** Returns whether a request changes what reads return. Paxos votes need only a majority. */
+  public static boolean appliesTo(ReplicaRequest request) {
+    return request instanceof ReplicaRequest.Write
+        || request instanceof ReplicaRequest.Repair
+        || request instanceof ReplicaRequest.CommitKey;
+  }
+
+  /** Handles the end of a call to which this class {@linkplain #appliesTo applies}. */
+  public void onReply(int slot, Bytes key, ReplicaReply reply) {
+    if (reply.isDone() || reply.equals(new ReplicaReply.Answered(ReplicaMessages.COMMITTED))) {
+      isStoredAnywhere = true;
+    } else {
+      unreported.add(new Miss(slot, ShardId.of(key)));
+    }
+    report();
+  }
+
+  /** Notes that the client has its answer, which may be a failure. */
+  public void onAnswered() {
+    isAnswered = true;
+    report();
+  }
+
+  private void report() {
+    if (isAnswered && isStoredAnywhere && !unreported.isEmpty()) {
+      unreported.forEach(miss -> listener.onMissed(miss.slot, miss.shard));
+      unreported.clear();
+    }
+  }
+}
