@@ -70,7 +70,9 @@ final class SetCommands {
             count > KeySelection.MAX_MAP_FIELDS
                 ? set.map().names()
                 : set.map().firstNames(Math.max((int) count, POP_CANDIDATES)));
-    Collections.shuffle(names);
+    if (count < names.size()) {
+      Collections.shuffle(names);
+    }
     List<Bytes> popped = names.stream().limit(count).toList();
     int _ = set.deleteAll(new LinkedHashSet<>(popped));
     return arguments.count() == 2
