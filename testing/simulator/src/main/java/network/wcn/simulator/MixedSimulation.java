@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.UniformLayout;
@@ -81,14 +82,19 @@ public final class MixedSimulation {
   private SimulationReport run() {
     world.trace(() -> "the reference: " + world.scenario.ofReference());
     new SimulatedAntiEntropy(world).begin();
+    if (random.nextInt(4) == 0) {
+      startAsNewNetwork();
+    }
     idle(Recovery.SETTLING_NANOS);
     workload.writeAll();
     for (int stepsLeft = random.nextInt(MAX_STEPS / 2, MAX_STEPS); stepsLeft > 0; stepsLeft--) {
-      switch (random.nextInt(6)) {
-        case 0, 1 -> toggleAbsence();
-        case 2 -> IntStream.range(0, random.nextInt(1, 3)).forEach(_ -> replaceMember());
-        case 3 -> switchMember();
-        default -> idle(drawIdleNanos());
+      if (world.takesStep()) {
+        switch (random.nextInt(6)) {
+          case 0, 1 -> toggleAbsence();
+          case 2 -> IntStream.range(0, random.nextInt(1, 3)).forEach(_ -> replaceMember());
+          case 3 -> switchMember();
+          default -> idle(drawIdleNanos());
+        }
       }
       world.wake();
       checkStatus();
@@ -100,7 +106,58 @@ public final class MixedSimulation {
     }
     awaySlot.ifPresent(this::bringBack);
     workload.readAll();
-    return commands.finish(workload.report());
+    SimulationReport report = commands.finish(workload.report());
+    loseDisk(anyMember());
+    return report;
+  }
+
+  /** Our empty databases must become ready, although the reference refuses to say what it holds. */
+  private void startAsNewNetwork() {
+    members().stream().filter(slot -> !database(slot).runsReference).forEach(this::restartEmpty);
+    if (!becomesTrue(() -> !world.isRebuilding())) {
+      throw new SimulationException(
+          Guarantee.REDUNDANCY_RETURNS, "a new network does not become ready");
+    }
+  }
+
+  /**
+   * A database of ours must be rebuilt if a majority can send shards, and otherwise ask for help.
+   */
+  private void loseDisk(int slot) {
+    if (database(slot).runsReference) {
+      return;
+    }
+    restartEmpty(slot);
+    boolean hasEnoughSources = countNonReferenceMembers() > MAJORITY;
+    if (!becomesTrue(
+        () -> hasEnoughSources ? !world.isRebuilding() : namesAwaitedOperators(slot))) {
+      throw new SimulationException(
+          hasEnoughSources
+              ? Guarantee.REDUNDANCY_RETURNS
+              : Guarantee.STALLED_REBUILDS_NAME_OPERATORS,
+          "operator %d is %s, and %d members run our database"
+              .formatted(slot, database(slot).replica().dataPhase(), countNonReferenceMembers()));
+    }
+    workload.readAll();
+  }
+
+  private boolean namesAwaitedOperators(int slot) {
+    return world.operator(slot).nodes.stream().anyMatch(node -> !node.awaitedOperators().isEmpty());
+  }
+
+  private boolean becomesTrue(BooleanSupplier condition) {
+    for (int waits = 0; waits < Recovery.MAX_REBUILD_WAITS && !condition.getAsBoolean(); waits++) {
+      world.wake();
+      idle(Recovery.SETTLING_NANOS);
+    }
+    return condition.getAsBoolean();
+  }
+
+  private void restartEmpty(int slot) {
+    world.trace(() -> "operator " + slot + " starts with an empty disk");
+    database(slot).loseData(/* wipesDisk= */ true);
+    database(slot).gc.startInNewDirectory();
+    world.operator(slot).nodes.forEach(node -> node.restartWith(database(slot)));
   }
 
   private long drawIdleNanos() {

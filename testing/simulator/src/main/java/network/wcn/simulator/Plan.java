@@ -115,8 +115,7 @@ public record Plan(
     boolean runsCommands =
         workload == Workload.COMMANDS
             || (workload == Workload.COMPARE_AND_SET && schedule != Schedule.RANDOM);
-    Thresholds thresholds =
-        runsCommands ? Conditions.ofCommands(seed, hazards).thresholds() : Thresholds.DEFAULT;
+    Thresholds thresholds = Conditions.ofCommands(seed, hazards).thresholds();
     Conditions conditions = new Conditions(runsCommands, hazards, thresholds, skippedSteps, log);
     SimulationSettings usual = SimulationSettings.DEFAULT;
     return switch (schedule) {

@@ -75,6 +75,9 @@ final class SerialWorkload {
       if (report().failed() - failedBefore >= 2) {
         return;
       }
+      if (!world.takesStep()) {
+        continue;
+      }
       if (deletesMost && random.nextInt(4) > 0) {
         write(record, RecordModel.ABSENT, Optional.empty());
       } else if (random.nextInt(100) < usedPercent) {

@@ -11,6 +11,7 @@ import network.wcn.domain.client.ClientResult;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
@@ -72,7 +73,11 @@ public final class CompareAndSetWorkload {
         .forEach(client ->
             client.setClockAhead(
                 random.nextInt(6) == 0 ? random.nextLong(-500, 100) * World.SECOND : 0));
-    clients.forEach(this::runNextOperation);
+    for (SimulatedClient client : clients) {
+      if (world.takesStep()) {
+        runNextOperation(client);
+      }
+    }
   }
 
   /** Changes each record and lists the keys, and fails if any of that fails. */
@@ -150,13 +155,40 @@ public final class CompareAndSetWorkload {
 
   private void list(SimulatedClient client, CompareAndSetHistory record, Runnable then) {
     CompareAndSetHistory.Start start = record.start();
+    Bytes prefix = random.nextBoolean() ? record.key().key() : Bytes.empty();
+    listPages(
+        client,
+        new Operation.ListKeys(
+            SimulatedKeys.NAMESPACE, prefix, new ShardId(0), random.nextBoolean() ? 1 : 100),
+        then,
+        keys -> {
+          record.onListed(start, keys);
+          then.run();
+        });
+  }
+
+  private void listPages(
+      SimulatedClient client,
+      Operation.ListKeys list,
+      Runnable whenFailed,
+      Consumer<List<ListedKey>> whenListed) {
     run(
         client,
-        new Operation.ListKeys(SimulatedKeys.NAMESPACE, record.key().key(), new ShardId(0), 100),
-        then,
+        list,
+        whenFailed,
         answer -> {
-          record.onListed(start, ((Answer.Keys) answer).keys());
-          then.run();
+          Answer.Keys page = (Answer.Keys) answer;
+          if (page.endShard() == ShardId.COUNT) {
+            whenListed.accept(page.keys());
+            return;
+          }
+          listPages(
+              client,
+              new Operation.ListKeys(
+                  list.namespace(), list.prefix(), new ShardId(page.endShard()), list.count()),
+              whenFailed,
+              rest ->
+                  whenListed.accept(Stream.concat(page.keys().stream(), rest.stream()).toList()));
         });
   }
 

@@ -60,7 +60,11 @@ public final class MixedWorkload {
    */
   public void work(boolean isConditional) {
     for (RecordModel record : records()) {
-      switch (random.nextInt(12)) {
+      int choice = random.nextInt(12);
+      if (!world.takesStep()) {
+        continue;
+      }
+      switch (choice) {
         case 0 -> write(record, newValue());
         case 1, 2 -> write(record, RecordModel.ABSENT);
         case 3, 4, 5 -> {

@@ -104,7 +104,10 @@ public final class Workload {
     untilNanos = world.nowNanos() + lengthNanos;
     world.wakeRepairs();
     for (SimulatedClient client : clients) {
-      world.after(random.nextLong(World.MILLI), () -> runNextOperation(client));
+      long delayNanos = random.nextLong(World.MILLI);
+      if (world.takesStep()) {
+        world.after(delayNanos, () -> runNextOperation(client));
+      }
       if (random.nextInt(10) == 0) {
         long ahead = random.nextLong(-MAX_BEHIND_NANOS, MAX_AHEAD_NANOS);
         world.after(random.nextLong(lengthNanos), () -> client.setClockAhead(ahead));

@@ -67,6 +67,17 @@ public record SimulatedAntiEntropy(World world) {
       }
     }
 
+    /** A replica may end a page early. Lists do so, to make a few records fill several pages. */
+    private ShardPage.Request shortened(ShardPage.Request request) {
+      int limit = request.listed() ? world.conditions.thresholds().pageEntries() : request.limit();
+      return new ShardPage.Request(
+          request.shard(),
+          request.after(),
+          Math.min(limit, request.limit()),
+          request.listed(),
+          request.nowUnixSeconds());
+    }
+
     private void ask(ShardPage.Request request) {
       Map<Integer, ShardPage> pages = new TreeMap<>();
       for (int replica : replicas) {
@@ -76,7 +87,7 @@ public record SimulatedAntiEntropy(World world) {
             replica,
             () -> {
               if (database.isUp() && !database.runsReference) {
-                ShardPage page = database.page(request);
+                ShardPage page = database.page(shortened(request));
                 world.send(replica, node.slot, () -> pages.put(replica, page));
               }
             });

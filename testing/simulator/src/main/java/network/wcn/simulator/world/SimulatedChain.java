@@ -91,6 +91,10 @@ public final class SimulatedChain {
   private final Map<Integer, Integer> nodeOwnerBySlot = new HashMap<>();
 
   private final List<ContractView> pastViews = new ArrayList<>();
+
+  /** How many shards an operator copies at once; 0 for no limit. */
+  private final int migrationConcurrency;
+
   private Ledger ledger;
   private int flags;
 
@@ -103,6 +107,7 @@ public final class SimulatedChain {
   SimulatedChain(World world, SplittableRandom random) {
     this.world = world;
     this.random = random;
+    this.migrationConcurrency = List.of(0, 1, 10).get(world.splitConditionRandom().nextInt(3));
     boolean isFinalizedLater =
         world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
     this.flags =
@@ -184,6 +189,7 @@ public final class SimulatedChain {
   private SimplifiedDataReader dataReader(boolean isOldRelease) {
     return new SimplifiedDataReader(
         world.scenario.propagationSeconds(),
+        migrationConcurrency,
         placements,
         world.liar.isPresent(),
         world.maxTtl,
@@ -315,6 +321,7 @@ public final class SimulatedChain {
   /** Decodes this chain's simplified data: one byte for each operator, and two for the settings. */
   private record SimplifiedDataReader(
       int propagationSeconds,
+      int migrationConcurrency,
       List<Map<Integer, Placement>> placements,
       boolean allowsVerifiedNamespaces,
       Duration maxTtl,
@@ -362,7 +369,7 @@ public final class SimulatedChain {
           settings.minOperators(),
           Duration.ofSeconds(propagationSeconds),
           Duration.ofNanos(Clocks.SKEW_NANOS),
-          /* migrationConcurrency= */ 10,
+          migrationConcurrency,
           /* migrationTxBytesPerSecond= */ 0,
           /* migrationRxBytesPerSecond= */ 0,
           placements.get(settings.extra().at(0)),

@@ -2,12 +2,14 @@ package network.wcn.simulator.world;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.instance.DatabaseInstance;
@@ -74,6 +76,7 @@ public final class SimulatedDatabase {
   public final SimulatedGc gc;
   private final ReplicaHandler handler;
   private final List<Runnable> waitingForSync = new ArrayList<>();
+  private final List<Guarded> undecided = new ArrayList<>();
 
   /** The keys with an update that waits for the next sync. Used only if a key has one replica. */
   private final Set<MapKey> pendingUpdates = new HashSet<>();
@@ -93,6 +96,8 @@ public final class SimulatedDatabase {
 
   /** Counts crashes, so that a sync that was scheduled before a crash does not run. */
   private int incarnation;
+
+  private record Guarded(GuardedWrite write, Consumer<StorageResponse> answer) {}
 
   public SimulatedDatabase(World world, boolean runsReference) {
     this.world = world;
@@ -129,6 +134,7 @@ public final class SimulatedDatabase {
     compact();
     long now = clock.unixSeconds();
     runsReference = false;
+    replica = replica.on(new ReplicaEvent.Imported());
     origin = new CopyProgress(CopyProgress.Phase.COMPLETE, ShardId.COUNT, now).origin();
     gc.startInNewDirectory();
     world.wakeRepairs();
@@ -190,6 +196,21 @@ public final class SimulatedDatabase {
     restart();
   }
 
+  /** Replaces some files by those of {@code older}. A running database is restarted for that. */
+  public void damage(FileDamage damage, SimulatedDirectory older) {
+    boolean wasUp = isUp;
+    crash();
+    if (damage.replacesRecords()) {
+      store.delete(/* filter= */ _ -> true);
+      loadIgnoringSpace(older.records());
+      transferRecord = older.transferRecord();
+    }
+    replica = damage.reopen(replica, older.replica(), clock.unixMicros());
+    if (wasUp) {
+      restart();
+    }
+  }
+
   /** Replaces the database's contents with a backup, and marks it as incomplete. */
   public void restore(SimulatedDirectory backup) {
     Replica before = replica;
@@ -244,6 +265,7 @@ public final class SimulatedDatabase {
     downSinceNanos = world.nowNanos();
     incarnation++;
     store.crash();
+    undecided.clear();
     waitingForSync.clear();
     pendingUpdates.clear();
   }
@@ -251,6 +273,7 @@ public final class SimulatedDatabase {
   public void restart() {
     if (!isUp && !runsReference) {
 
+      replica = FileDamage.NONE.reopen(replica, replica, clock.unixMicros());
       gc.restart();
       world.wakeRepairs();
       instance = new DatabaseInstance(world.nextRunId(), identity, new IdentityFile());
@@ -298,6 +321,9 @@ public final class SimulatedDatabase {
   }
 
   void serve(StorageRequest request, Consumer<StorageResponse> answer) {
+    request
+        .keyspaceVersion()
+        .ifPresent(version -> replica = replica.on(new ReplicaEvent.RequestReceived(version)));
     execute(
         runsReference
             ? ReferenceDatabase.handle(request, handler.reads(), clock.unixSeconds())
@@ -318,7 +344,7 @@ public final class SimulatedDatabase {
       case ReplicaStep.ReadKey(var request, var reads)
           when pendingUpdates.contains(request.selection().key()) -> {
         QueuedKeyRead queued = new QueuedKeyRead(request, reads, unixMillis());
-        afterSync(() -> answer.accept(decide(queued)));
+        decideInNextBatch(queued, answer);
       }
       case ReplicaStep.Read read ->
           answer.accept(read.answer(store, /* isOverdue= */ () -> false, unixMillis()));
@@ -333,10 +359,10 @@ public final class SimulatedDatabase {
       }
       case ReplicaStep.CommitGuarded(var request, LocalKeyDecision update) -> {
         pendingUpdates.add(update.request().selection().key());
-        afterSync(() -> answer.accept(responseTo(request, decide(update))));
+        decideInNextBatch(update, response -> answer.accept(responseTo(request, response)));
       }
       case ReplicaStep.CommitGuarded(var request, var write) ->
-          afterSync(() -> answer.accept(responseTo(request, decide(write))));
+          decideInNextBatch(write, response -> answer.accept(responseTo(request, response)));
     }
   }
 
@@ -345,17 +371,37 @@ public final class SimulatedDatabase {
     DiskAdmission.Verdict verdict =
         runsReference
             ? ReferenceDatabase.verdictAt(disk.level())
-            : admission().verdictOn(key, record);
+            : admission(store::read).verdictOn(key, record);
     if (verdict == DiskAdmission.Verdict.STORE) {
       store.write(key, record);
     }
     return verdict != DiskAdmission.Verdict.REFUSE;
   }
 
-  private StorageResponse decide(GuardedWrite write) {
-    GuardedWrite.Result result = admission().admit(write.decide(store::read));
-    result.incoming().forEach(store::writeAndSync);
-    return result.response();
+  private void decideInNextBatch(GuardedWrite write, Consumer<StorageResponse> answer) {
+    undecided.add(new Guarded(write, answer));
+    scheduleSync();
+  }
+
+  /**
+   * As in a real batch, a guarded write sees the guarded writes before it, but not the plain ones.
+   */
+  private void decideBatch() {
+    Map<RecordKey, StoredRecord> changed = new LinkedHashMap<>();
+    Function<RecordKey, Optional<StoredRecord>> stored =
+        key -> Optional.ofNullable(changed.get(key)).or(() -> store.read(key));
+    for (Guarded guarded : undecided) {
+      GuardedWrite.Result result =
+          admission(stored).admit(guarded.write.decide(stored, changed.keySet()));
+      result
+          .incoming()
+          .forEach((key, incoming) -> {
+            changed.put(key, stored.apply(key).map(incoming::merge).orElse(incoming));
+            store.write(key, incoming);
+          });
+      waitingForSync.add(() -> guarded.answer.accept(result.response()));
+    }
+    undecided.clear();
   }
 
   /**
@@ -385,11 +431,11 @@ public final class SimulatedDatabase {
     return hasEnded;
   }
 
-  private DiskAdmission admission() {
+  private DiskAdmission admission(Function<RecordKey, Optional<StoredRecord>> stored) {
     if (disk.level() != DiskBudget.Level.ALL_WRITES) {
       GcCutoff _ = gc.tick(); // A real database notices a full disk, however briefly it lasts.
     }
-    return new DiskAdmission(disk.level(), store::read);
+    return new DiskAdmission(disk.level(), stored);
   }
 
   private StorageResponse responseTo(ReplicaRequest request, StorageResponse response) {
@@ -416,6 +462,10 @@ public final class SimulatedDatabase {
 
   private void afterSync(Runnable then) {
     waitingForSync.add(then);
+    scheduleSync();
+  }
+
+  private void scheduleSync() {
     int incarnationAtStart = incarnation;
     world.after(
         hasSlowSyncs ? world.randomNanos(100_000, 4_000_000) : world.randomNanos(200, 3_000),
@@ -427,6 +477,7 @@ public final class SimulatedDatabase {
   }
 
   private void sync() {
+    decideBatch();
     store.sync();
     List<Runnable> synced = List.copyOf(waitingForSync);
     waitingForSync.clear();
@@ -500,9 +551,12 @@ public final class SimulatedDatabase {
     if (wipesDisk) {
       store.delete(/* filter= */ _ -> true);
       transferRecord = Optional.empty();
+      replica = Replica.created(clock.unixMicros());
+      updateOwnershipStatus();
+    } else {
+      replica = replica.on(new ReplicaEvent.Lost(clock.unixMicros()));
     }
     recordCopy();
-    replica = replica.on(new ReplicaEvent.Lost(clock.unixMicros()));
   }
 
   /** Returns whether this database may lack some of these shards. */

@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -25,12 +26,16 @@ import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
+import network.wcn.domain.transfer.MigrationStatus;
+import network.wcn.domain.transfer.ReferenceCallCounts;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.Probe;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.SimulationException;
 
 /**
  * Runs the production {@link MigrationDriver} for one simulated node, and carries out its effects.
@@ -47,6 +52,7 @@ final class SimulatedMigrations {
   private final World world;
   private final SimulatedNode node;
   private final PeerId self;
+  private final boolean hasSigningKey;
   private final ShardSet scope;
   private final SplittableRandom random;
   private MigrationDriver driver;
@@ -59,6 +65,8 @@ final class SimulatedMigrations {
   private int latestPollId;
 
   SimulatedMigrations(World world, SimulatedNode node, int nodeIndex) {
+    // The first node always has the key.
+    this.hasSigningKey = nodeIndex == 0 || world.splitConditionRandom().nextBoolean();
     this.world = world;
     this.node = node;
     this.self = SimulatedChain.peer(node.slot, nodeIndex);
@@ -69,8 +77,7 @@ final class SimulatedMigrations {
 
   private MigrationDriver newDriver() {
     OperatorId operator = SimulatedChain.id(node.slot);
-    return new MigrationDriver(
-        self, /* hasSigningKey= */ true, view -> view.slotOf(operator), scope);
+    return new MigrationDriver(self, hasSigningKey, view -> view.slotOf(operator), scope);
   }
 
   /** Starts over after the node has started. Only the progress saved in the database survives. */
@@ -99,6 +106,20 @@ final class SimulatedMigrations {
     return List.copyOf(driver.status(node.clock.unixNanos()).awaited());
   }
 
+  /** Fails if the status hides a migration that waits for this node, or counts a shard twice. */
+  private void checkStatus() {
+    MigrationStatus status = driver.status(node.clock.unixNanos());
+    boolean isAwaited =
+        hasSigningKey && node.view().contract().migration().pulling().contains(node.slot);
+    boolean seemsDone =
+        status.phase() == MigrationStatus.Phase.DONE
+            || status.phase() == MigrationStatus.Phase.IDLE;
+    if ((isAwaited && seemsDone) || status.copied() > status.shards()) {
+      throw new SimulationException(
+          Guarantee.STATUS_IS_TRUE, "operator " + node.slot + " reports " + status);
+    }
+  }
+
   /** Runs the driver now, and then regularly: more often during a migration. */
   private void poll(int id) {
     if (id == latestPollId && node.isUp()) {
@@ -107,6 +128,9 @@ final class SimulatedMigrations {
           node.view().migration().isPresent()
               || !node.replica().acceptsClientWrites()
               || (node.database().isUp() && !node.database().replica().hasNoMissingShards());
+      if (hasWork) {
+        checkStatus();
+      }
       long pollNanos = Math.clamp(world.remainingIdleNanos(), World.SECOND, MAX_POLL_NANOS);
       world.after(world.stretchPause(hasWork ? pollNanos : NO_WORK_POLL_NANOS), () -> poll(id));
     }
@@ -225,12 +249,29 @@ final class SimulatedMigrations {
                 && export(probe.source(), probe.shards()).isEmpty()) {
               failureKind = TransferSchedule.FailureKind.HAS_NOTHING;
             }
-            onFailure.accept(refusal.toString(), failureKind);
+            Optional<Finding> counted = findingOfCallCounts(probe.source(), failureKind);
+            if (counted.isPresent()) {
+              onResult.accept(counted.get());
+            } else {
+              onFailure.accept(refusal.toString(), failureKind);
+            }
           } else {
             boolean isEmpty = export(probe.source(), probe.shards()).isEmpty();
             onResult.accept(isEmpty ? Finding.EMPTY : Finding.HOLDS_DATA);
           }
         });
+  }
+
+  /** Reads the metrics of a database of the reference, if they may replace a failed probe. */
+  private Optional<Finding> findingOfCallCounts(
+      int source, TransferSchedule.FailureKind failureKind) {
+    boolean mayBeNew = ReferenceCallCounts.mayBeNewNetwork(node.view().contract());
+    if (!ReferenceCallCounts.mayReplace(mayBeNew, failureKind)) {
+      return Optional.empty();
+    }
+    long writes = databaseOf(source).store.writesSinceStart();
+    long total = databaseOf(source).runsReference ? writes + 1 : 0;
+    return new ReferenceCallCounts(total, Map.of(StorageMethod.SET, writes)).finding();
   }
 
   private List<SimulatedDatabase.ExportedRecord> export(int source, ShardSet shards) {
@@ -319,6 +360,15 @@ final class SimulatedMigrations {
           driver.copyFailed(effect, slot, refusal.toString(), failureKind, node.clock.unixNanos());
           return;
         }
+        if (sendsMalformedData(slot)) {
+          driver.copyFailed(
+              effect,
+              slot,
+              "malformed data",
+              TransferSchedule.FailureKind.UNUSABLE,
+              node.clock.unixNanos());
+          return;
+        }
       } else if (lacksStatus
           || !node.mayUseDatabase()
           || (pass instanceof ShardCopy.Pass.Vote
@@ -334,6 +384,13 @@ final class SimulatedMigrations {
       }
       // The exported records take a while to arrive, and writes continue meanwhile.
       runLater(3_000 / Math.max(1, attempt.sources().size()), () -> store(records));
+    }
+
+    /** A rebuild never asks such a source again, so only joiners get bad data from honest ones. */
+    private boolean sendsMalformedData(int slot) {
+      boolean isLiar = world.liar.filter(liar -> liar.slot == slot).isPresent();
+      boolean isJoining = node.database().replica().hasNoMissingShards();
+      return (isLiar || (isJoining && world.kind == World.Kind.KEYS)) && random.nextInt(8) == 0;
     }
 
     private void store(List<SimulatedDatabase.ExportedRecord> records) {
@@ -377,6 +434,10 @@ final class SimulatedMigrations {
       return Optional.of(Refusal.network("away"));
     }
     ClusterView view = sourceNode.get().view();
+    if (sourceNode.get().database().runsReference && view.migration().isEmpty()) {
+      // The reference sends shards only during a migration.
+      return Optional.of(Refusal.keyspaceVersionMismatch());
+    }
     Optional<Refusal> refusal =
         NodeRights.refusalOfCopy(
                 view, self, shards, keyspaceVersion, sourceNode.get().clock.unixNanos())

@@ -62,9 +62,8 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     unsynced.add(new Write(key, incoming));
   }
 
-  /** Merges a record at once, ahead of those that wait for the next sync. */
-  void writeAndSync(RecordKey key, StoredRecord incoming) {
-    commit(List.of(new Write(key, incoming)));
+  int writesSinceStart() {
+    return writesSinceStart;
   }
 
   /** Stores one batch, together with the entries of the sweeps that it makes necessary. */
