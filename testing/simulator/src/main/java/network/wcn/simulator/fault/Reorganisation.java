@@ -6,17 +6,22 @@ import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.replica.DroppedShards;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedChain;
+import network.wcn.simulator.world.SimulatedNode;
+import network.wcn.simulator.world.SimulatedOperator;
 import network.wcn.simulator.world.World;
 
 /**
  * Replaces an operator, and hours later reorganises the chain so that the migration is running
  * again. The leaver must still have its shards, and the migration must end a second time without
- * losing a write.
+ * losing a write. Instead of that reorganisation, the leaver sometimes joins again before its
+ * leaving is safe.
  */
 public record Reorganisation(World world, Workload workload, Faults faults, Recovery recovery) {
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
@@ -40,10 +45,7 @@ public record Reorganisation(World world, Workload workload, Faults faults, Reco
     List<Integer> others =
         IntStream.range(0, world.operators.size()).filter(slot -> slot != leaver).boxed().toList();
     world.chain.stallSafeBlock();
-    world
-        .chain
-        .callsToStart(new UniformLayout(others))
-        .forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
+    startMigrationTo(others);
     awaitEndOfMigration();
     work();
     long idleNanos = random.nextLong(2, 12) * HOUR_NANOS;
@@ -51,10 +53,47 @@ public record Reorganisation(World world, Workload workload, Faults faults, Reco
     workload.pass(idleNanos);
     requireShards(leaver, before);
 
-    world.chain.reorganise(random.nextInt(1, others.size() + 1));
+    SimulatedOperator member = world.operator(others.get(random.nextInt(others.size())));
+    if (random.nextBoolean()) {
+      rebuild(member);
+    }
+    boolean rejoins = random.nextInt(3) == 0;
+    if (rejoins) {
+      startMigrationTo(IntStream.range(0, world.operators.size()).boxed().toList());
+      workload.pass(4 * Recovery.SETTLING_NANOS);
+      requireShards(leaver, before);
+    } else if (random.nextBoolean()) {
+      member.nodes.forEach(SimulatedNode::crash); // They miss the reorganisation.
+    }
+    world.chain.reorganise(rejoins ? 0 : random.nextInt(1, others.size() + 1));
     work();
     awaitEndOfMigration();
+    if (!rejoins) {
+      // The leaver's nodes go on running without an operator.
+      world.chain.call(
+          SimulatedChain.OWNER, new ContractCall.RemoveNodeOperator(SimulatedChain.id(leaver)));
+      work();
+    }
     recovery.healAndVerify(Scenario.ReadKind.RECORDS);
+  }
+
+  private void startMigrationTo(List<Integer> slots) {
+    world
+        .chain
+        .callsToStart(new UniformLayout(slots))
+        .forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
+  }
+
+  /** A rebuild must not wait for the safe block, as the removal of shards does. */
+  private void rebuild(SimulatedOperator operator) {
+    operator.database.loseData(/* wipesDisk= */ false);
+    operator.nodes.forEach(SimulatedNode::checkDatabase);
+    for (int waits = 0; world.isRebuilding(); waits++) {
+      if (waits == MAX_WAITS) {
+        throw new SimulationException(Guarantee.REDUNDANCY_RETURNS, "the rebuild does not end");
+      }
+      workload.pass(Recovery.SETTLING_NANOS);
+    }
   }
 
   private void work() {
@@ -65,7 +104,8 @@ public record Reorganisation(World world, Workload workload, Faults faults, Reco
   }
 
   private void requireShards(int slot, Keyspace keyspace) {
-    ShardSet dropped = world.operator(slot).database.replica().dropped().movedAway();
+    DroppedShards lacking = world.operator(slot).database.replica().dropped();
+    ShardSet dropped = lacking.movedAway().with(lacking.incoming());
     if (dropped.stream().anyMatch(shard -> keyspace.replicas(shard).contains(slot))) {
       throw new SimulationException(
           Guarantee.REORGANISATIONS_LOSE_NO_SHARD,
