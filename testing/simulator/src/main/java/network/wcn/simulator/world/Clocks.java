@@ -48,7 +48,11 @@ public final class Clocks {
 
   /** Returns a new clock with a random skew. */
   public Clock newClock() {
-    return new Clock(hasSkew ? random.nextLong(-SKEW_NANOS / 2, SKEW_NANOS / 2) : 0);
+    // Most clocks are at a limit, where servers disagree the longest on what has expired.
+    long skewNanos =
+        Math.clamp(
+            random.nextLong(-2 * SKEW_NANOS, 2 * SKEW_NANOS), -SKEW_NANOS / 2, SKEW_NANOS / 2 - 1);
+    return new Clock(hasSkew ? skewNanos : 0);
   }
 
   /** Returns a clock that is {@code nanos} ahead of the true time. */
