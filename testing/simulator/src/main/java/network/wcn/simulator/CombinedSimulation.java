@@ -117,7 +117,9 @@ public final class CombinedSimulation {
     idle(Recovery.SETTLING_NANOS);
     workload.writeAll();
     for (int stepsLeft = random.nextInt(MAX_STEPS / 3, MAX_STEPS + 1); stepsLeft > 0; stepsLeft--) {
-      faults.step();
+      if (world.takesStep()) {
+        faults.step();
+      }
       allowForStaleValues();
       nearestReads.ifPresent(NearestReadProbe::run);
       if (random.nextInt(4) > 0) {

@@ -5,8 +5,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.simulator.fault.FaultPool;
 import network.wcn.simulator.fault.Recovery;
@@ -77,17 +80,36 @@ final class NearestReadProbe {
       return;
     }
     node.readLocally(
-        new Operation.Get(record.key),
+        drawRead(record.key),
         response -> {
-          if (response instanceof StorageResponse.Succeeded(Answer.Found(var found), _)
+          if (response instanceof StorageResponse.Succeeded(Answer answer, _)
               && record.certainState().equals(expected)
-              && !matches(found, expected.get())) {
+              && !matches(recordIn(answer), expected.get())) {
             throw new SimulationException(
                 Guarantee.NEAREST_READS_ARE_RECENT,
                 "operator %d returns %s for %s, not %s"
-                    .formatted(node.slot, found, record.key, expected.get()));
+                    .formatted(node.slot, recordIn(answer), record.key, expected.get()));
           }
         });
+  }
+
+  private Operation drawRead(RecordKey key) {
+    if (!world.chain.isFinalized() || random.nextBoolean()) {
+      return new Operation.Get(key);
+    }
+    return new Operation.ReadKey(
+        new KeySelection(
+            new MapKey(key.namespace(), key.key()),
+            key instanceof RecordKey.Field field ? List.of(field.field()) : List.of(),
+            /* hasValues= */ true,
+            /* leadingCount= */ 0,
+            /* probes= */ false));
+  }
+
+  private static Optional<LiveRecord> recordIn(Answer answer) {
+    return answer instanceof Answer.Snapshot(var snapshot)
+        ? snapshot.named().getLast()
+        : ((Answer.Found) answer).record();
   }
 
   private boolean mayBeMissed(RecordModel record, int slot) {

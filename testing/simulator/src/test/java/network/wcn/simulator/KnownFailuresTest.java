@@ -40,12 +40,12 @@ class KnownFailuresTest {
 
   static final List<Known> KNOWN =
       List.of(
-          ofCommands(340, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
-          ofCommands(320, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
-          ofCommands(356, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW, Hazard.OLDER_HASHES),
+          ofCommands(341, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
+          ofCommands(321, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
+          ofCommands(966, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW),
           ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
           ofCommands(201, KEY_SPACES_ARE_FENCED, Hazard.OLD_MACHINE, Hazard.KEY_SPACES),
-          ofPlain(243, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
+          ofPlain(270, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {
     return new Known(seed, Schedule.RANDOM, Workload.COMMANDS, broken, Set.of(hazards));

@@ -27,6 +27,18 @@ final class CombinedBugs {
               "holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS",
               "Level.DELETES_AND_TTLS"),
           bug(
+              "oldFilesWithoutACommitPositionAreTrusted",
+              78,
+              "LossRules",
+              "committed.isEmpty() && hasMarkerFile",
+              "false"),
+          bug(
+              "anOldListOfMissingShardsHidesALoss",
+              114,
+              "LossRules",
+              "latestLossUnixMicros > saved.missing().since()",
+              "false"),
+          bug(
               "aQuotaRefusesToRenewALock",
               1,
               "GrowthCheck",

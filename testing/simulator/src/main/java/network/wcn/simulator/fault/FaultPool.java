@@ -17,6 +17,7 @@ import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.world.FileDamage;
 import network.wcn.simulator.world.SimulatedChain;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedDirectory;
@@ -285,12 +286,12 @@ public final class FaultPool {
     world.trace(() -> kind + " at operator " + slot);
     recordCopyStart(world.chain.keyspacesInUse().getFirst().members());
     SimulatedDatabase database = database(slot);
+    SimulatedDirectory backup = Objects.requireNonNull(backups.get(slot));
     if (kind == Kind.CORRUPTION) {
-      database.delete(_ -> random.nextInt(3) == 0);
-      database.loseData(/* wipesDisk= */ false);
+      corrupt(database, backup);
     } else {
       if (kind == Kind.RESTORE) {
-        database.restore(Objects.requireNonNull(backups.get(slot)));
+        database.restore(backup);
         if (kinds.contains(Kind.FULL_DISK) && random.nextBoolean()) {
           fillDisk(slot, DiskBudget.Level.DELETES_OF_STORED_VALUES);
         }
@@ -301,6 +302,20 @@ public final class FaultPool {
       database.gc.startInNewDirectory();
     }
     world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
+  }
+
+  /** Removes records. Older copies of files either cause that loss, or may hide it. */
+  private void corrupt(SimulatedDatabase database, SimulatedDirectory older) {
+    List<FileDamage> damages = List.of(FileDamage.values());
+    FileDamage damage = damages.get(random.nextInt(damages.size()));
+    world.trace(() -> "damage to files: " + damage);
+    if (!damage.replacesRecords()) {
+      database.delete(_ -> random.nextInt(3) == 0);
+      database.loseData(/* wipesDisk= */ false);
+    }
+    if (damage != FileDamage.NONE) {
+      database.damage(damage, older);
+    }
   }
 
   private void recordCopyStart(List<Integer> members) {

@@ -20,7 +20,7 @@ public enum FileDamage {
   /** The list of missing shards was replaced by an older copy. */
   OLD_MISSING_SHARDS;
 
-  boolean replacesRecords() {
+  public boolean replacesRecords() {
     return this == OLD_RECORDS || this == OLD_RECORDS_WITHOUT_POSITION;
   }
 

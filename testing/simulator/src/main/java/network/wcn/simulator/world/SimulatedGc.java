@@ -4,8 +4,10 @@ import java.util.NavigableMap;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
@@ -21,6 +23,7 @@ public final class SimulatedGc {
   private final SimulatedDatabase database;
   private DatabaseGc gc;
   private long startNanos;
+  private long newestWriteSeconds;
   private boolean runsOldRelease;
 
   SimulatedGc(World world, SimulatedDatabase database) {
@@ -84,8 +87,9 @@ public final class SimulatedGc {
       return GcCutoff.NONE;
     }
     // Assume that clients write other records all the time, which confirms the clock.
-    long newestWriteSeconds = world.clocks.unixSeconds();
+    RecordVersion written = new RecordVersion(world.clocks.unixNanos() / 1_000);
     long now = database.clock.unixSeconds();
+    newestWriteSeconds = GcClock.newestWrite(newestWriteSeconds, written, now);
     long uptimeSeconds = (database.monotonicNanos() - startNanos) / World.SECOND;
     GcCutoff cutoff = gc.tick(uptimeSeconds, now, newestWriteSeconds, database.health());
     gc.noteOrigin(database.origin(), now);

@@ -64,9 +64,8 @@ final class SimulatedMigrations {
   /** Identifies the current polling loop. Starting a new loop ends the previous one. */
   private int latestPollId;
 
-  SimulatedMigrations(World world, SimulatedNode node, int nodeIndex) {
-    // The first node always has the key.
-    this.hasSigningKey = nodeIndex == 0 || world.splitConditionRandom().nextBoolean();
+  SimulatedMigrations(World world, SimulatedNode node, int nodeIndex, boolean hasSigningKey) {
+    this.hasSigningKey = hasSigningKey;
     this.world = world;
     this.node = node;
     this.self = SimulatedChain.peer(node.slot, nodeIndex);

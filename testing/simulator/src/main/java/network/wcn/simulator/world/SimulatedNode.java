@@ -102,8 +102,8 @@ public final class SimulatedNode {
     this.succession = new ViewSuccession(reader, view);
     boolean hasSigningKey = nodeIndex == 0 || world.splitRandom().nextInt(4) == 0;
     this.migrations =
-        hasSigningKey
-            ? Optional.of(new SimulatedMigrations(world, this, nodeIndex))
+        hasSigningKey || world.splitConditionRandom().nextInt(4) == 0
+            ? Optional.of(new SimulatedMigrations(world, this, nodeIndex, hasSigningKey))
             : Optional.empty();
     startReplica();
   }
@@ -446,6 +446,7 @@ public final class SimulatedNode {
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
             } else if (database.isUp()) {
+              on(new ReplicaEvent.OwnershipInvalidated(replica.run()));
               answer.accept(StorageResponse.of(DatabaseInstance.OTHER_RUN));
             }
           });
@@ -497,7 +498,7 @@ public final class SimulatedNode {
             OptionalInt.of(slot),
             isCaughtUp,
             other -> routes.operator(other).isReachable());
-    if (route == NearestRead.LOCAL && !database.isSuspended()) {
+    if (NearestRead.appliesTo(read) && route == NearestRead.LOCAL && !database.isSuspended()) {
       run(read, Coordination.ofNearest(read, slot, context(read), view), answer);
     }
   }
