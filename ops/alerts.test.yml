@@ -492,3 +492,17 @@ tests:
             exp_annotations: {summary: "db still lacks the required release, and will exit when that is finalized. See docs/operate/upgrade.md."}
       - {alertname: WcnUpgradeRequired, eval_time: 150m}
       - {alertname: WcnUpgradeOverdue, eval_time: 150m}
+
+  - name: a machine that knows nothing of finalizing is too old by what its peers report
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_finalized_release{instance="new"}', values: "800x10"}
+      - {series: 'wcn_db_version{instance="new"}', values: "800x10"}
+      - {series: 'wcn_db_version{instance="old"}', values: "600x10"}
+    alert_rule_test:
+      - alertname: WcnReleaseTooOld
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {instance: old}
+            exp_annotations:
+              summary: "old: runs a release before the finalized one, so it counts in no quorum; upgrade it."

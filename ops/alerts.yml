@@ -1,5 +1,6 @@
 # Prometheus rules for one operator, or for all machines of a private network: scrape the metrics ports of
 # the servers with the label job="wcn". Alertmanager sends the alerts to mail, chat or a webhook.
+# Status commands, doctors and the status page evaluate the same conditions: see docs/operate/monitoring.md#checks.
 groups:
   - name: wcn
     rules:
@@ -84,7 +85,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has {{ $value | humanizePercentage }} of its disk left."
       - alert: WcnDiskFillingUp
-        expr: wcn_db_disk_full_in_seconds < 2 * 86400
+        expr: wcn_db_disk_full_in_seconds < 172800
         for: 1h
         annotations:
           summary: "At this rate, the disk of {{ $labels.instance }} is full within two days. See docs/operate/disk.md."
@@ -93,13 +94,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} skips backups or deletes them early to leave room for writes. See docs/operate/disk.md."
       - alert: WcnBackupMissing
-        expr: abs(time() - wcn_db_backup_last_success_timestamp_seconds) > 2 * 86400
+        expr: abs(time() - wcn_db_backup_last_success_timestamp_seconds) > 172800
         for: 1h
         annotations:
           summary: "{{ $labels.instance }} has made no backup for two days, or its clock is wrong. Check its log."
 
       - alert: WcnNetworkBackupOld
-        expr: time() - wcn_network_backup_verified_timestamp_seconds > 2 * wcn_network_backup_interval_seconds
+        expr: time() - wcn_network_backup_verified_timestamp_seconds > wcn_network_backup_interval_seconds * 2
         for: 1h
         annotations:
           summary: "{{ $labels.instance }} finds no verified backup of the network from the last two intervals. wcn network status says why."
@@ -122,6 +123,58 @@ groups:
         annotations:
           summary: "The gateway of {{ $labels.instance }} keeps refusing commands. Its doctor lists them."
 
+      - alert: WcnReleaseTooOld
+        expr: wcn_node_version < scalar(max(wcn_node_finalized_release)) or wcn_db_version < scalar(max(wcn_node_finalized_release))
+        for: 2m
+        annotations:
+          summary: "{{ $labels.instance }}: runs a release before the finalized one, so it counts in no quorum; upgrade it."
+      - alert: WcnKeySpacePending
+        expr: wcn_node_key_space_pending_namespaces > 0
+        for: 5m
+        annotations:
+          summary: "{{ $labels.instance }}: the registration in key space {{ $labels.key_space }} is unfinished, and blocks writes; if key-space add is no longer running, run it again."
+      - alert: WcnKeySpaceOutdated
+        expr: wcn_node_key_space_outdated_nodes > 0
+        for: 5m
+        annotations:
+          summary: "{{ $labels.instance }}: the registered keys of key space {{ $labels.key_space }} are outdated, so clients may not find it; run key-space add again."
+      - alert: WcnCertificateExpired
+        expr: wcn_app_certificate_expiry_timestamp_seconds - time() < 1
+        annotations:
+          summary: "{{ $labels.instance }}: the TLS certificate of its {{ $labels.service }} has expired; renew it."
+      - alert: WcnMachineUnreachable
+        expr: wcn_node_unreachable_machine == 1
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }}: cannot send writes to {{ $labels.name }}; if that machine is running, check its firewall and its release."
+      - alert: WcnServiceNotReady
+        expr: wcn_service_ready == 0
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }}: its {{ $labels.service }} is not ready; its log says why."
+      - alert: WcnCertificateExpiring
+        expr: wcn_app_certificate_expiry_timestamp_seconds - time() > 0 < 1209600
+        annotations:
+          summary: "{{ $labels.instance }}: the TLS certificate of its {{ $labels.service }} expires within 14 days; renew it."
+      - alert: WcnKeySpaceUnreachable
+        expr: wcn_node_key_space_silent_nodes > 0
+        for: 15m
+        annotations:
+          summary: "{{ $labels.instance }}: a registered node of key space {{ $labels.key_space }} does not answer; start it or open its port, or run key-space add again if it was replaced."
+      - alert: WcnReplicaGivenUp
+        expr: wcn_node_repair_missed_rounds > 14
+        annotations:
+          summary: "{{ $labels.instance }}: tombstone GC has given up on {{ $labels.name }}; start or replace that replica."
+      - alert: WcnBackupFailing
+        expr: wcn_db_backup_failing == 1
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }}: its last database backup failed or was skipped; wcn db backup list says why."
+      - alert: WcnNetworkBackupFailing
+        expr: wcn_network_backup_failing == 1
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }}: the network's backup fails; its log says why."
       - alert: WcnUpgradeRequired
         expr: wcn_node_version < wcn_node_required_release or wcn_db_version < scalar(max(wcn_node_required_release))
         for: 15m
@@ -176,11 +229,11 @@ groups:
           summary: "{{ $labels.instance }} still lacks writes that it missed. Do not stop another replica; its doctor command says why."
       - alert: WcnTombstoneGcHeldUp
         # The value is the size, and the labels name the replica. From 15 missed rounds on, GC no longer waits.
-        expr: wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (wcn_node_repair_missed_rounds >= 2 < 15)
+        expr: wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (wcn_node_repair_missed_rounds > 1 < 15)
         annotations:
           summary: "{{ $labels.instance }} keeps {{ $value | humanize }}B of tombstones for {{ $labels.name }}. Start or replace that replica."
       - alert: WcnStakeRunningOut
-        expr: wcn_stake_sufficient_seconds < 4 * 7 * 86400
+        expr: wcn_stake_sufficient_seconds < 2419200
         for: 1h
         annotations:
           summary: The stake weight will fall below the minimum for rewards within four weeks. See wcn operator rewards, then wcn operator stake extend.

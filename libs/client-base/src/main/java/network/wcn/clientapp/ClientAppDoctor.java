@@ -11,8 +11,10 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.health.HealthCheck;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.OpenFiles;
+import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
@@ -21,7 +23,6 @@ import network.wcn.client.WcnClient;
  * Finds problems for {@code doctor}: in the settings, the port, the certificate and the network.
  */
 public final class ClientAppDoctor {
-  private static final Duration MIN_CERTIFICATE_LIFE = Duration.ofDays(14);
 
   private final Checkup checkup = new Checkup();
 
@@ -51,6 +52,9 @@ public final class ClientAppDoctor {
       doctor.ports(settings, udpPorts);
       doctor.openFiles(settings.listener().maxConnections());
       doctor.tls(settings.listener());
+      settings.metricsPort().stream()
+          .flatMap(port -> MachineChecks.problemsOfServer(port).stream())
+          .forEach(problem -> doctor.checkup.addProblem("", problem));
       doctor.network(settings.network(), namespaces);
     }
     return doctor.checkup;
@@ -95,12 +99,12 @@ public final class ClientAppDoctor {
           "set the certificate and key files, unless a proxy terminates TLS");
       return;
     }
-    Instant end = listener.tls().get().certificates().getFirst().getNotAfter().toInstant();
-    Duration left = Duration.between(Instant.now(), end);
-    Verdict ifValid = left.compareTo(MIN_CERTIFICATE_LIFE) < 0 ? Verdict.WARN : Verdict.OK;
+    Instant end = listener.tls().get().expiry();
+    PrometheusText ofFile =
+        new PrometheusText(TcpListener.EXPIRY_METRIC + " " + end.getEpochSecond());
     checkup.add(
         "TLS",
-        left.isNegative() ? Verdict.FAIL : ifValid,
+        HealthCheck.run(ofFile).stream().map(Verdict::of).findFirst().orElse(Verdict.OK),
         "the certificate is valid until " + end,
         "renew it");
   }

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class TcpListener implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
   private static final int BACKLOG = 1024;
+  static final String EXPIRY_METRIC = "wcn_app_certificate_expiry_timestamp_seconds";
 
   private final Protocol protocol;
   private final Optional<TlsContext> tls;
@@ -75,6 +76,9 @@ public final class TcpListener implements AutoCloseable {
     this.counts = new ConnectionCounts(maxConnections(settings), settings.maxPerAddress());
     this.refused = metrics.counter("wcn_app_connections_refused_total");
     metrics.gauge("wcn_app_connections", counts::total);
+    tls.ifPresent(context ->
+        metrics.gauge(
+            EXPIRY_METRIC, () -> (double) context.expiry().getEpochSecond(), "service", name));
     InetSocketAddress address = settings.address();
     try {
       this.port = new TcpPort(name, address, settings.eventLoops(), BACKLOG, this::accept);

@@ -3,6 +3,7 @@ package network.wcn.clientapp;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import java.time.Instant;
 import java.util.List;
 import network.wcn.app.base.input.InputException;
 import org.slf4j.Logger;
@@ -18,15 +19,22 @@ final class TlsContext {
   private final TlsFiles files;
   private List<Long> modifiedMillis;
   private volatile SslContext context;
+  private volatile Instant expiry;
 
   TlsContext(TlsFiles files) {
     this.files = files;
     this.modifiedMillis = modifiedMillis(files);
+    this.expiry = files.expiry();
     this.context = files.load();
   }
 
   private static List<Long> modifiedMillis(TlsFiles files) {
     return List.of(files.chain().toFile().lastModified(), files.key().toFile().lastModified());
+  }
+
+  /** Returns when the certificate in use expires, which may not be the one in the files. */
+  Instant expiry() {
+    return expiry;
   }
 
   SslHandler newHandler(ByteBufAllocator allocator) {
@@ -41,7 +49,9 @@ final class TlsContext {
     }
     modifiedMillis = modified;
     try {
+      Instant renewed = files.expiry();
       context = files.load();
+      expiry = renewed;
       log.info("Reloaded the TLS certificate for new connections");
     } catch (InputException e) {
       log.atWarn()

@@ -18,6 +18,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -88,6 +89,11 @@ public record TlsFiles(Path chain, Path key) {
       throw file.refusal("holds no certificate in PEM");
     }
     return certificates;
+  }
+
+  /** Returns when the leaf certificate expires. */
+  Instant expiry() {
+    return certificates().getFirst().getNotAfter().toInstant();
   }
 
   private static X509Certificate certificate(TextFile file, byte[] der) {

@@ -17,6 +17,7 @@ import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.FileAccess;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.environment.Environment;
+import network.wcn.app.base.health.HealthCheck;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Unready;
@@ -39,9 +40,6 @@ public final class Doctor {
   private static final double SLOW_SYNC_MILLIS = 10;
   private static final double GIGABYTE = 1e9;
 
-  /** Below this fraction of free disk space, the alerts of {@code ops/alerts.yml} fire. */
-  private static final double MIN_FREE_FRACTION = 0.15;
-
   private final Checkup checkup = new Checkup();
 
   private Doctor() {}
@@ -59,6 +57,8 @@ public final class Doctor {
       doctor.checkFileAccess(settings);
       if (isRunning) {
         examineServer(doctor.checkup, server.metricsPort());
+        MachineChecks.problemsOfServer(server.metricsPort())
+            .forEach(problem -> doctor.checkup.addProblem("", problem));
       }
     }
     return doctor.checkup;
@@ -144,7 +144,7 @@ public final class Doctor {
           "disk", size >= RECOMMENDED_DISK_GIGABYTES, gigabytes(size), "200 GB are recommended");
       checkup.recommend(
           "free disk space",
-          free >= MIN_FREE_FRACTION * size,
+          free >= HealthCheck.MIN_FREE_DISK_FRACTION * size,
           gigabytes(free),
           "free up disk space, or the database will refuse writes");
       double millis = medianSyncMillis(existingDirectory);

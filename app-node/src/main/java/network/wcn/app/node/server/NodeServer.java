@@ -21,6 +21,7 @@ import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.release.OldPeerFence;
 import network.wcn.app.node.service.repair.RepairPage;
 import network.wcn.app.node.service.status.HttpPages;
+import network.wcn.app.node.service.status.KeySpaceGauges;
 import network.wcn.app.node.service.status.RebuildWaitGauges;
 import network.wcn.app.node.service.status.StatusPage;
 import network.wcn.app.node.service.transfer.MigrationService;
@@ -137,6 +138,8 @@ public final class NodeServer {
       parts.timer().every(SIGNER_CHECK_INTERVAL, parts.signerWarning()::start);
     }
     parts.regionGauges().start(parts.timer());
+    new KeySpaceGauges(settings.encryptionKey(), parts.transport(), adapters.ticker(), metrics)
+        .start(parts.tracker(), parts.timer());
     parts.health().start(parts.timer());
   }
 }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.doctor.ReleaseAdvice;
+import network.wcn.app.base.health.HealthCheck;
 import network.wcn.domain.identity.OperatorId;
 
 /**
@@ -30,9 +32,15 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
   private static final String READY = "ready";
 
   /**
-   * The balance below which a top-up is advised. A migration's transactions cost less than this.
+   * The checks that {@link #nextSteps} words once for the whole operator, also from the page of an
+   * older node.
    */
-  private static final double MIN_ETHER = 0.001;
+  private static final Set<String> OPERATOR_CHECKS =
+      Set.of(
+          HealthCheck.NOT_CAUGHT_UP.id(),
+          HealthCheck.BACKUP_FAILING.id(),
+          HealthCheck.SIGNER_OUT_OF_MONEY.id(),
+          HealthCheck.UPGRADE_REQUIRED.id());
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -297,6 +305,12 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
         next.add(name + ": start it, or open its ports; its log says why it stopped");
       }
       servers.get(i).path("advice").forEach(advice -> next.add(name + ": " + advice.asText()));
+      servers
+          .get(i)
+          .path("problems")
+          .valueStream()
+          .filter(problem -> !OPERATOR_CHECKS.contains(problem.path("check").asText()))
+          .forEach(problem -> next.add(name + ": " + problem.path("message").asText()));
       versions.add(servers.get(i).path("version").asText());
     }
     new DiskReport(database()).advice().ifPresent(advice -> next.add("database: " + advice));
@@ -308,7 +322,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
         operator.path("nodes").findValues("answers").stream().allMatch(JsonNode::asBoolean);
     if (!hasAccount() && allNodesAnswer) {
       next.add("set SMART_CONTRACT_SIGNER_PRIVATE_KEY to the operator's account key on one node");
-    } else if (balance().orElse(MIN_ETHER) < MIN_ETHER) {
+    } else if (balance().filter(ether -> ether < HealthCheck.MIN_ETHER).isPresent()) {
       next.add("send some ether to " + operator.path("id").asText() + ": it pays for migrations");
     }
     new ReleaseAdvice(page).upgradeOf(operator, Instant.now()).ifPresent(next::add);

@@ -11,6 +11,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.health.HealthCheck;
+import network.wcn.app.base.health.HealthProblem;
 import network.wcn.domain.identity.OperatorId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -155,5 +157,20 @@ class OperatorStatusTest {
     assertThat(status.lines(Optional.empty())).contains(line).last().asString().contains(advice);
     assertEquals(reported, status.json(Optional.empty()).get("caught_up").toString());
     assertEquals(reported.equals("false"), status.reasonNotReady().isPresent());
+  }
+
+  @Test
+  void aFailedCheckIsSomethingToDo() throws JsonProcessingException {
+    String page =
+        PAGE.replace(
+            "0.5}",
+            "0.5, \"problems\": ["
+                + new HealthProblem(HealthCheck.KEY_SPACE_PENDING, "repeat it").json()
+                + "]}");
+
+    assertThat(
+            OperatorStatus.of(new ObjectMapper().readTree(page), Optional.empty())
+                .lines(Optional.empty()))
+        .endsWith("Next:", "  node 1: repeat it");
   }
 }

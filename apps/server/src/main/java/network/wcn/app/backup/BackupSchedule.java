@@ -104,6 +104,7 @@ public final class BackupSchedule {
         "wcn_network_backup_verified_timestamp_seconds",
         () -> newestBackupTime.map(Instant::getEpochSecond).orElse(0L));
     metrics.gauge("wcn_network_backup_interval_seconds", () -> settings.interval().toSeconds());
+    metrics.gauge("wcn_network_backup_failing", () -> status().has("problem") ? 1 : 0);
     ports.offerHttp(
         Optional.empty(),
         Map.of(

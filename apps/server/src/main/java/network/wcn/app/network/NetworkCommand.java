@@ -73,8 +73,8 @@ public final class NetworkCommand extends CommandGroup implements TopLevelComman
       }
       status =
           options.during("Asking the machines", () -> NetworkStatus.ask(plan, PageReader.DEFAULT));
-    } while (isAwaited && !status.isHealthy());
-    if (status.isHealthy()) {
+    } while (isAwaited && !status.isReady());
+    if (status.isReady()) {
       endBootstrap(options);
     }
     options.answer(String.join("\n", status.lines()), status.json());

@@ -72,7 +72,7 @@ class FullDisksIT {
         mount(machines.database(machine).resolveSibling(""));
       }
       machines.start(machines.all());
-      machines.awaitStatus("Nothing to do.");
+      machines.awaitHealthy();
       try (WcnClient client = WcnClient.connect(directory.resolve("client.json"))) {
         Records records = client.records();
         await()

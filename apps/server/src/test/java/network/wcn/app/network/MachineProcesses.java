@@ -112,6 +112,14 @@ final class MachineProcesses implements AutoCloseable {
     return out;
   }
 
+  /** Waits until the network is healthy. Warnings, as about this computer's disk, may remain. */
+  void awaitHealthy() {
+    awaitWhileRunning()
+        .until(
+            () -> Commands.wcn("network status --dir %s", directory),
+            result -> result.status() == 0);
+  }
+
   /** Waits until {@code wcn network status} says that. */
   void awaitStatus(String wanted) {
     awaitWhileRunning()

@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Extended
 class PowerCutIT {
   private static final Duration WEEKEND = Duration.ofDays(2);
-  private static final String READY = "Nothing to do.";
   private static final int RECORDS = 4;
 
   @TempDir private Path directory;
@@ -46,7 +45,7 @@ class PowerCutIT {
   private MachineProcesses start(int count, String engine) throws IOException {
     MachineProcesses machines = new MachineProcesses(directory, count, engine);
     machines.start(machines.all());
-    machines.awaitStatus(READY);
+    machines.awaitHealthy();
     return machines;
   }
 
@@ -91,7 +90,7 @@ class PowerCutIT {
         machines.awaitStatus("127.0.0.3: no answer");
         machines.start(List.of(3));
       }
-      machines.awaitStatus(READY);
+      machines.awaitHealthy();
 
       machines.kill(List.of(1));
       assertEquals(Optional.of("yes"), machines.client("get kept"));
@@ -137,7 +136,7 @@ class PowerCutIT {
           assertNotEquals(3, early.status(), "absent, with -Dwcn.seed=" + seed);
         }
         machines.start(order.subList(0, 1));
-        machines.awaitStatus(READY);
+        machines.awaitHealthy();
         assertAllAreRead(machines, round, seed);
       }
     }

@@ -15,7 +15,7 @@ class ThreeProcessesIT {
       throws IOException {
     try (MachineProcesses machines = new MachineProcesses(directory, 3, "rocksdb")) {
       machines.start(machines.all());
-      machines.awaitStatus("Nothing to do.");
+      machines.awaitHealthy();
       assertThat(machines.client("set greeting hello")).isPresent();
 
       assertThat(Commands.wcn("network repair --dir %s", directory).done())

@@ -112,7 +112,7 @@ class TwoAdministratorsIT {
     }
     directory.save(outdated.withFinished(Machine.Stage.REPLACING));
 
-    assertThat(other("status").done()).contains("Nothing to do.");
+    assertThat(other("status").done()).doesNotContain("run it again");
     String _ = other("pull").done();
     assertEquals(findings().plan(), directory.read());
   }
@@ -168,7 +168,7 @@ class TwoAdministratorsIT {
     String _ = machines.network(command + " --no-wait").done();
     machines.start(after);
     String _ = machines.network(command).done();
-    assertThat(machines.network("status --wait").done()).contains("Nothing to do.");
+    assertThat(machines.network("status --wait").done()).doesNotContain("run it again");
     assertThat(VoterAddress.peers(VoterTable.ask(findings().plan().voters()).members()))
         .hasSize(3)
         .doesNotContain(voter);

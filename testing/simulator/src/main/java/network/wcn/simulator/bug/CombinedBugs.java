@@ -52,13 +52,13 @@ final class CombinedBugs {
               "true"),
           bug(
               "aReplicaJudgesItsOwnAbsence",
-              22,
+              18,
               "DatabaseGc",
               "node.missed().ifPresent(update -> missed.addAll(update.reported()));",
               ""),
           bug(
               "aCoordinatorKeepsAFailedWriteToItself",
-              22,
+              18,
               "WriteWatch",
               "unreported.add(new Miss(slot, ShardId.of(key)));",
               ""));

@@ -131,7 +131,7 @@ public final class ClusterMetricsPage {
 
   private ApiResult<String> nodeMetrics(NodeEndpoint node, Deadline deadline) {
     return node.peerId().equals(self) && node.primaryPort() == ownPort
-        ? new ApiResult.Ok<>(own.text())
+        ? new ApiResult.Ok<>(own.textForPeers())
         : inspector.ask(node, MetricsJson.NODE, deadline);
   }
 

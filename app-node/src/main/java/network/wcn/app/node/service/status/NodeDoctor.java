@@ -17,6 +17,7 @@ import java.util.stream.Gatherers;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.Checkup.Verdict;
+import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.doctor.ReleaseAdvice;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
@@ -57,8 +58,8 @@ public final class NodeDoctor {
   }
 
   /**
-   * Adds what the running node reports about its database's rebuild and repair, and about the
-   * required release.
+   * Adds what the running node reports about its database's rebuild and repair, and the checks that
+   * it fails.
    */
   public void examineRunningNode(Checkup checkup, String releaseCommand) {
     HttpPage.getLocal(adapters.settings().common().metricsPort(), "/status", HttpPage.TIMEOUT)
@@ -69,6 +70,9 @@ public final class NodeDoctor {
               .ifPresent(advice -> checkup.require("refill", false, advice, ""));
           RepairAdvice.of(page).examine(checkup, "");
           new ReleaseAdvice(page).examine(checkup, adapters.clock().now());
+          MachineChecks.problemsOfServer(adapters.settings().common().metricsPort()).stream()
+              .flatMap(new ProblemDetails(page, adapters.clock().now())::explain)
+              .forEach(problem -> checkup.addProblem("", problem));
         });
   }
 

@@ -1,12 +1,15 @@
 package network.wcn.app.node.service.status;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.OperatorLink;
@@ -15,8 +18,8 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.peers.Isolation;
 import network.wcn.domain.transfer.MigrationStatus;
-import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
+import network.wcn.wire.onchain.PrivateSettings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +39,7 @@ public final class NodeHealth {
   private final Supplier<MigrationStatus> migrationStatus;
   private final BooleanSupplier acceptsClientWrites;
   private final Ticker ticker;
+  private final PrometheusMetrics metrics;
   private volatile Isolation.State state = Isolation.State.NORMAL;
 
   public NodeHealth(
@@ -49,7 +53,8 @@ public final class NodeHealth {
       Supplier<MigrationStatus> migrationStatus,
       BooleanSupplier acceptsClientWrites,
       Ticker ticker,
-      Metrics metrics) {
+      PrometheusMetrics metrics) {
+    this.metrics = metrics;
     this.self = self;
     this.tracker = tracker;
     this.replicas = replicas;
@@ -83,6 +88,7 @@ public final class NodeHealth {
     // Other operators reject an unlisted node, so it is not expected to reach any.
     List<Integer> members = isListed ? view.primary().members() : List.of();
     List<Integer> reachable = members.stream().filter(replicas::reaches).toList();
+    exportUnreachable(view, members.stream().filter(slot -> !reachable.contains(slot)).toList());
     long forwarded = members.stream().filter(replicas::isReachedByForwarder).count();
     Isolation.Reach reach =
         isListed
@@ -117,5 +123,21 @@ public final class NodeHealth {
           .log("The node's health changed");
       state = newState;
     }
+  }
+
+  /**
+   * Names the machines that miss this node's writes, which an older one does not notice itself.
+   * Only in a private network can this node's owner act on that.
+   */
+  private void exportUnreachable(ClusterView view, List<Integer> slots) {
+    Map<List<String>, Long> series = new HashMap<>();
+    if (!slots.isEmpty() && PrivateSettings.in(view.contract()).hasPlan()) {
+      for (int slot : slots) {
+        series.put(
+            List.of("name", StatusPage.operator(view, slot).path("name").asText("slot " + slot)),
+            1L);
+      }
+    }
+    metrics.replaceGauges("wcn_node_unreachable_machine", series);
   }
 }

@@ -112,7 +112,7 @@ public final class NodeMetricsService implements RpcService {
       return;
     }
     switch (target) {
-      case MetricsJson.NODE -> answer(call, new ApiResult.Ok<>(metrics.text()));
+      case MetricsJson.NODE -> answer(call, new ApiResult.Ok<>(metrics.textForPeers()));
       case MetricsJson.MIGRATION ->
           answer(call, new ApiResult.Ok<>(status.ownProgressJson().toString()));
       case MetricsJson.OWNERS -> answer(call, new ApiResult.Ok<>(owners.get()));

@@ -3,6 +3,7 @@ package network.wcn.app.node.service.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
+import network.wcn.app.base.health.HealthCheck;
 import network.wcn.app.base.http.Unready;
 import network.wcn.domain.keyspace.FaultTolerance.Health;
 
@@ -48,6 +49,12 @@ final class OperatorHealth {
 
   /** Returns whether the server is ready, or only waits for a rebuild. */
   private static boolean works(JsonNode server) {
+    if (server
+        .path("problems")
+        .findValuesAsText("check")
+        .contains(HealthCheck.RELEASE_TOO_OLD.id())) {
+      return false;
+    }
     return isUnready(server)
         ? server
             .path("reasons")

@@ -3,11 +3,13 @@ package network.wcn.app.node.service.status;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.environment.BuildVersion;
+import network.wcn.app.base.health.HealthCheck;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.domain.membership.ClusterView;
@@ -52,6 +54,9 @@ final class ServerMetrics {
       putAwaited(view);
       AwaitedReplicas.of(json).advice(AwaitedReplicas.RELEASE).ifPresent(advice::add);
     }
+    ArrayNode problems = json.putArray("problems");
+    HealthCheck.run(metrics, view.releases(), Instant.now())
+        .forEach(problem -> problems.add(problem.json()));
     String api = isDatabase ? "Database" : "Coordinator";
     json.put("calls", (long) metrics.values("futures_finished_count", "api", api).sum());
     // There is no latency if there was no call in the last minute.

@@ -5,7 +5,7 @@ import {showOperators} from "./operators.mjs";
 import {showMigration} from "./progress.mjs";
 import {showRewards} from "./rewards.mjs";
 import {showNetworkBackup, showRegions, showVoters} from "./services.mjs";
-import {showHeadline, showSummary} from "./summary.mjs";
+import {showHeadline, showProblems, showSummary} from "./summary.mjs";
 
 const REFRESH_MILLIS = 10_000;
 const TIMEOUT_MILLIS = 15_000;
@@ -30,6 +30,7 @@ function render(page, voters, backup, rewards) {
   } else {
     showSummary(page, voters, noun);
   }
+  showProblems(page.operators);
   showOperators(isOutside ? [] : page.operators, page.operator?.id, noun, record(page));
   document.getElementById("charts").hidden = isOutside;
   showCharts();

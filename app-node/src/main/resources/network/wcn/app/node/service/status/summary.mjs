@@ -28,3 +28,18 @@ export function showSummary(page, voters, noun) {
     ...(noun === "machine" ? [] : [`contract version ${page.cluster_version}`, `keyspace version ${page.keyspace_version}`]),
     `updated ${new Date().toLocaleTimeString()}`);
 }
+
+/** Lists the failed checks (HealthCheck), failures first, each with the operators that have it. */
+export function showProblems(operators) {
+  const byMessage = new Map();
+  for (const operator of operators) {
+    for (const {message, severity} of [...operator.nodes, operator.database].flatMap(server => server?.problems ?? [])) {
+      if (!byMessage.has(message)) byMessage.set(message, {message, isFailure: severity === "failure", names: new Set()});
+      byMessage.get(message).names.add(nameOf(operator));
+    }
+  }
+  const section = document.getElementById("problems");
+  section.hidden = byMessage.size === 0;
+  section.replaceChildren(make("h2", "", "Needs attention"), ...[...byMessage.values()].sort((a, b) => b.isFailure - a.isFailure)
+    .map(({message, isFailure, names}) => make("p", isFailure ? "away" : "waits", make("bdi", "", [...names].join(", ")), `: ${message}`)));
+}

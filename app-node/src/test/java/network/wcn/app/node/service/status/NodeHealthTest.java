@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.FakeReplicas;
 import network.wcn.app.node.service.TestNetwork;
@@ -66,7 +67,7 @@ class NodeHealthTest {
           () -> copying,
           () -> true,
           ticker,
-          Metrics.none());
+          new PrometheusMetrics(Ticker.system()));
 
   @BeforeEach
   void begin() {

@@ -4,10 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import network.wcn.app.base.http.HttpPage;
+import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.app.network.plan.Machine;
 
 /**
@@ -36,6 +39,22 @@ public record PageReader(Duration limit) {
       CompletableFuture<JsonNode> first, Machine machine, String path) {
     return withTimeout(
         first.thenApplyAsync(page -> page.isMissingNode() ? page : get(machine, path), THREADS));
+  }
+
+  /** Reads a machine's metrics; empty if it does not reply in time. */
+  CompletableFuture<Optional<PrometheusText>> readMetrics(Machine machine) {
+    return CompletableFuture.supplyAsync(() -> getMetrics(machine), THREADS)
+        .completeOnTimeout(Optional.empty(), limit.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  private static Optional<PrometheusText> getMetrics(Machine machine) {
+    try {
+      return Optional.of(HttpPage.get(machine.page("/metrics")))
+          .filter(HttpReply::isOk)
+          .map(page -> new PrometheusText(page.body().toUtf8()));
+    } catch (IOException _) {
+      return Optional.empty();
+    }
   }
 
   private CompletableFuture<JsonNode> withTimeout(CompletableFuture<JsonNode> page) {

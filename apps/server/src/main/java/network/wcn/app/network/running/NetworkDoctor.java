@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import network.wcn.app.base.doctor.Checkup;
+import network.wcn.app.network.health.FailedChecks;
 import network.wcn.app.network.health.MachineHealth;
 import network.wcn.app.network.health.PageReader;
 import network.wcn.app.network.health.VoterProblems;
@@ -71,6 +72,18 @@ public final class NetworkDoctor {
     NetworkDoctor doctor = new NetworkDoctor(status.plan());
     List<MachineHealth> machines = status.machines();
     machines.forEach(doctor::checkMachine);
+    status
+        .checks()
+        .problemsByHost()
+        .forEach((host, problems) ->
+            problems.forEach(problem -> doctor.checkup.addProblem(host + ", ", problem)));
+    status
+        .checks()
+        .uncheckedLines()
+        .forEach(line -> doctor.checkup.require("checks", false, line, ""));
+    status
+        .unfinishedCommands()
+        .forEach(line -> doctor.checkup.recommend("unfinished command", false, line, ""));
     doctor.checkVoters(status.voters(), machines);
     List<CompletableFuture<Report>> reports =
         machines.stream()
@@ -78,7 +91,7 @@ public final class NetworkDoctor {
             .map(MachineHealth::machine)
             .map(Report::ask)
             .toList();
-    reports.forEach(report -> doctor.checkReport(report.join()));
+    reports.forEach(report -> doctor.checkReport(report.join(), status.checks()));
     return doctor.checkup;
   }
 
@@ -104,12 +117,14 @@ public final class NetworkDoctor {
         "finish the interrupted command that wcn network status shows");
   }
 
-  private void checkReport(Report report) {
+  private void checkReport(Report report, FailedChecks checks) {
     if (report.toVoters().has("unix_seconds")) {
       checkClock(report);
     }
     plan.machines().stream()
         .filter(other -> !other.equals(report.machine()))
+        // Nodes refuse a machine that is too old, which would look like a closed port.
+        .filter(other -> !checks.isTooOld(other) && !checks.isTooOld(report.machine()))
         .forEach(other -> checkPaths(report, other));
   }
 

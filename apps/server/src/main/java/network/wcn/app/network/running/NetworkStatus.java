@@ -3,7 +3,6 @@ package network.wcn.app.network.running;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.math.BigInteger;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,7 +19,10 @@ import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.ReleaseAdvice;
+import network.wcn.app.base.health.HealthCheck;
+import network.wcn.app.base.health.HealthProblem;
 import network.wcn.app.network.health.BackupStatus;
+import network.wcn.app.network.health.FailedChecks;
 import network.wcn.app.network.health.MachineHealth;
 import network.wcn.app.network.health.PageReader;
 import network.wcn.app.network.health.VoterProblems;
@@ -35,6 +37,7 @@ import network.wcn.cli.contract.VoterTable;
 import network.wcn.cli.wiring.VoterAccess;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.wire.onchain.ReleaseSettings;
 
@@ -53,7 +56,8 @@ public record NetworkStatus(
     List<MachineHealth> machines,
     VoterTable voters,
     JsonNode cluster,
-    BackupStatus backups) {
+    BackupStatus backups,
+    FailedChecks checks) {
   /** Gets the list of machines from the voters, and then queries those machines. */
   public static NetworkStatus ask(NetworkPlan local, PageReader pages) {
     NetworkStatus brief = askBriefly(local, pages);
@@ -71,7 +75,8 @@ public record NetworkStatus(
         brief.machines,
         brief.voters,
         cluster.map(CompletableFuture::join).orElse(MissingNode.getInstance()),
-        backups);
+        backups,
+        brief.checks);
   }
 
   /** Like {@link #ask}, but without the cluster page and the backup status. */
@@ -88,13 +93,19 @@ public record NetworkStatus(
     voters.requireNetwork(local.address());
     Optional<ObservedNetwork> found = viewOf(voters).map(view -> ObservedNetwork.of(view, local));
     NetworkPlan plan = found.map(ObservedNetwork::plan).orElse(local);
+    List<MachineHealth> machines = MachineHealth.of(plan.machines(), pages);
+    NetworkReleases releases =
+        found
+            .map(observed -> ReleaseSettings.in(observed.view().settings()))
+            .orElse(NetworkReleases.NONE);
     return new NetworkStatus(
         plan,
         found,
-        MachineHealth.of(plan.machines(), pages),
+        machines,
         voters,
         MissingNode.getInstance(),
-        BackupStatus.NONE);
+        BackupStatus.NONE,
+        FailedChecks.ask(machines, releases, pages));
   }
 
   /** Returns the newest view that one of these voters has. */
@@ -123,14 +134,24 @@ public record NetworkStatus(
   /** Returns what keeps a machine or a voter from serving, the most urgent first. */
   private List<String> problems() {
     VoterProblems voterProblems = new VoterProblems(plan, voters, machines);
-    return voterProblems.lacksNetwork()
-        ? voterProblems.list()
-        : Stream.of(
+    if (voterProblems.lacksNetwork()) {
+      return voterProblems.list();
+    }
+    List<String> unready =
+        Stream.of(
                 MachineHealth.problems(machines).stream(),
                 voterProblems.list().stream(),
-                machines.stream().flatMap(MachineHealth::problemsOfServices))
+                machines.stream().flatMap(MachineHealth::problemsOfServices),
+                checks.uncheckedLines())
             .flatMap(Function.identity())
             .toList();
+    return Stream.concat(unready.stream(), checks.lines(HealthCheck.Severity.WAIT, unready))
+        .toList();
+  }
+
+  /** Returns what does not end by waiting. */
+  private Stream<String> failures() {
+    return checks.lines(HealthCheck.Severity.FAILURE, List.of());
   }
 
   /** Returns what to wait for, or empty once all machines and voters are ready and up to date. */
@@ -142,51 +163,47 @@ public record NetworkStatus(
         .findFirst()
         .or(() -> MachineHealth.firstNotReady(status.machines, version))
         .map(problem ->
-            Stream.concat(status.unfinishedCommands(), Stream.of(problem))
+            Stream.of(status.unfinishedCommands(), status.failures(), Stream.of(problem))
+                .flatMap(Function.identity())
                 .collect(Collectors.joining(". ")));
   }
 
   /** An unfinished command is the likely cause of other problems, so it is reported first. */
-  private Stream<String> unfinishedCommands() {
+  Stream<String> unfinishedCommands() {
     return plan.machines().stream().flatMap(machine -> unfinishedCommandAdvice(machine).stream());
   }
 
-  public boolean isHealthy() {
+  /** Returns whether nothing is left to wait for. */
+  public boolean isReady() {
     return problems().isEmpty();
+  }
+
+  public boolean isHealthy() {
+    return isReady() && failures().findAny().isEmpty();
   }
 
   private List<String> nextSteps() {
     return Stream.of(
             unfinishedCommands(),
+            failures(),
             problems().stream(),
             machines.stream()
                 .flatMap(health ->
-                    Stream.concat(
-                            health.repair().reasonCatchUpIsUnknown().stream(),
-                            health.repair().adviceOnLaggingReplicas().stream())
-                        .map(advice -> health.machine().host() + ": " + advice)),
+                    health.repair().reasonCatchUpIsUnknown().stream()
+                        .map(reason -> health.machine().host() + ": " + reason)),
             backups.problems(),
-            releaseAdvice(),
-            plan.machines().stream()
-                .flatMap(machine ->
-                    disk(machine).advice().stream().map(advice -> machine.host() + ": " + advice)),
+            checks.lines(HealthCheck.Severity.WARNING, backups.problems().toList()),
+            new ReleaseAdvice(cluster)
+                    .toFinalize()
+                    .map(
+                        "all machines run %s. When you no longer need to downgrade, run wcn network finalize"
+                            ::formatted)
+                    .stream(),
             observedNetwork.stream()
                 .filter(observed -> !observed.view().owner().equals(plan.owner().id()))
                 .map(_ -> RunningNetwork.OTHER_OWNER))
         .flatMap(Function.identity())
         .toList();
-  }
-
-  private Stream<String> releaseAdvice() {
-    ReleaseAdvice advice = new ReleaseAdvice(cluster);
-    Stream<String> upgrades =
-        plan.machines().stream()
-            .flatMap(machine ->
-                advice.upgradeOf(operator(machine), Instant.now()).stream()
-                    .map(upgrade -> machine.host() + ": " + upgrade));
-    String reminder =
-        "all machines run %s. When you no longer need to downgrade, run wcn network finalize";
-    return Stream.concat(upgrades, advice.toFinalize().map(reminder::formatted).stream());
   }
 
   private static Optional<String> unfinishedCommandAdvice(Machine machine) {
@@ -219,6 +236,12 @@ public record NetworkStatus(
 
   private static Optional<String> replicaState(MachineHealth health) {
     return Optional.ofNullable(health.status().path("replica_state").textValue());
+  }
+
+  private String state(MachineHealth health) {
+    return checks.isTooOld(health.machine())
+        ? "too old"
+        : health.problem().orElse(repairState(health.repair()));
   }
 
   private static String repairState(RepairAdvice repair) {
@@ -283,7 +306,7 @@ public record NetworkStatus(
               operator.path("shards").asText("-"),
               number(operator.at("/database/stored_bytes")).map(Amounts::size).orElse("-"),
               number(operator.at("/database/free_bytes")).map(Amounts::size).orElse("-"),
-              health.problem().orElse(repairState(health.repair())) + replicaNote(health)));
+              state(health) + replicaNote(health)));
     }
     lines.add("");
     lines.addAll(diskTable());
@@ -345,6 +368,7 @@ public record NetworkStatus(
         .put("caught_up", isCaughtUp(health))
         .put("replica_state", replicaState(health))
         .put("problem", health.problem())
+        .put("problems", checks.of(machine).stream().map(HealthProblem::json).toList())
         .put(AwaitedReplicas.MEMBER, AwaitedReplicas.of(health.status()).names())
         .put("voter", voterState(machine))
         .put("version", Optional.ofNullable(operator.at("/nodes/0/version").textValue()))

@@ -90,6 +90,7 @@ public final class MachineServer {
     settings.folder().trustCertificates();
     OptionalServices extras =
         new OptionalServices(settings, nodeAdapters, databaseServer, connector);
+    extras.reportThrough(nodeAdapters.metrics());
     WorkProgress loading = new WorkProgress();
     new MachinePages(
             readiness, database, node, () -> voter.map(VoterSupervisor::current), extras, loading)

@@ -5,13 +5,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.app.backup.BackupSchedule;
 import network.wcn.app.backup.NetworkBackup;
 import network.wcn.app.backup.ScheduleSettings;
+import network.wcn.app.base.health.HealthCheck;
+import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.node.service.NodeAdapters;
@@ -96,6 +100,25 @@ final class OptionalServices implements AutoCloseable {
   /** Returns the services by the names used in metric labels and HTTP paths. */
   Map<String, HostedServer> parts() {
     return Map.copyOf(parts);
+  }
+
+  /**
+   * Lets the node report what the checks need to know about these services, which no peer can ask.
+   */
+  void reportThrough(PrometheusMetrics node) {
+    for (String name : starters.keySet()) {
+      node.gauge(
+          "wcn_service_ready",
+          () -> Objects.requireNonNull(parts.get(name)).readiness.reasons().isEmpty() ? 1 : 0,
+          "service",
+          name);
+    }
+    node.setMachineLines(() ->
+        parts.values().stream()
+            .flatMap(part -> part.metrics().lines())
+            .filter(HealthCheck::reads)
+            .map(line -> line + "\n")
+            .collect(Collectors.joining()));
   }
 
   /** Returns whether the machine's relay and gateway, if it has them, accept clients. */

@@ -24,6 +24,7 @@ import network.wcn.adapter.raft.VoterHealth;
 import network.wcn.adapter.raft.VoterStatus;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.network.health.BackupStatus;
+import network.wcn.app.network.health.FailedChecks;
 import network.wcn.app.network.health.MachineHealth;
 import network.wcn.app.network.health.PageReader;
 import network.wcn.app.network.plan.HostSpec;
@@ -31,9 +32,13 @@ import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.cli.contract.VoterTable;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkStatusTest {
   private final NetworkPlan plan = threeMachines();
@@ -123,6 +128,66 @@ class NetworkStatusTest {
         .doesNotContain("no majority", "start it", "no answer");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          200 | wcn_db_version 800                       | true  | true  | Nothing to do.
+          200 | wcn_db_version 600                       | true  | false | a release before the finalized one
+          200 | wcn_node_unreachable_machine{name="b"} 1 | false | false | cannot send writes to b
+          200 | wcn_db_backup_failing 1                  | true  | true  | database backup failed
+          503 | busy                                     | false | false | cannot be checked
+          """)
+  void aMachineThatClaimsToBeReadyIsStillChecked(
+      int code, String metrics, boolean isReady, boolean isHealthy, String lastLine)
+      throws IOException {
+    Machine machine = plan.machines().getFirst();
+    List<MachineHealth> machines =
+        List.of(
+            new MachineHealth(
+                machine,
+                JsonNodeFactory.instance.objectNode().put("ready", true),
+                JsonNodeFactory.instance
+                    .objectNode()
+                    .put("node", machine.node().peerId().toString())));
+    HttpServer server =
+        HttpServer.create(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), machine.nodePorts().metrics()),
+            0);
+    server.createContext(
+        "/metrics",
+        call -> {
+          call.sendResponseHeaders(code, 0);
+          call.getResponseBody().write(metrics.getBytes(StandardCharsets.UTF_8));
+          call.close();
+        });
+    server.start();
+    try {
+      FailedChecks checks =
+          FailedChecks.ask(
+              machines,
+              NetworkReleases.NONE.finalizing(new Release(0, 8, 0)),
+              new PageReader(Duration.ofMinutes(1)));
+      VoterTable voters = withGroup(plan.voters(), Optional.of(plan.address())).voters();
+      NetworkStatus status =
+          new NetworkStatus(
+              plan,
+              Optional.empty(),
+              machines,
+              voters,
+              MissingNode.getInstance(),
+              BackupStatus.NONE,
+              checks);
+
+      assertThat(status.lines().getLast()).contains(lastLine);
+      assertEquals(isReady, status.isReady());
+      assertEquals(isHealthy, status.isHealthy());
+    } finally {
+      server.stop(0);
+    }
+  }
+
   private String withSilentVoters(JsonNode ready) {
     return new NetworkStatus(
             plan,
@@ -136,7 +201,8 @@ class NetworkStatusTest {
                     .toList(),
                 Optional.empty()),
             MissingNode.getInstance(),
-            BackupStatus.NONE)
+            BackupStatus.NONE,
+            FailedChecks.NONE)
         .lines()
         .toString();
   }
@@ -158,6 +224,12 @@ class NetworkStatusTest {
             members.stream().map(voter -> new VoterHealth(voter, Optional.of(group), "")).toList(),
             Optional.of(group));
     return new NetworkStatus(
-        plan, Optional.empty(), List.of(), voters, MissingNode.getInstance(), BackupStatus.NONE);
+        plan,
+        Optional.empty(),
+        List.of(),
+        voters,
+        MissingNode.getInstance(),
+        BackupStatus.NONE,
+        FailedChecks.NONE);
   }
 }

@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.base.health.HealthCheck;
+import network.wcn.app.base.health.HealthProblem;
 
 /** Collects and prints what {@code wcn node doctor} and {@code wcn db doctor} find. */
 public final class Checkup {
@@ -16,7 +18,11 @@ public final class Checkup {
     /** The server works, but not as well as it could. */
     WARN,
     /** The server does not work. */
-    FAIL
+    FAIL;
+
+    public static Verdict of(HealthProblem problem) {
+      return problem.check().severity() == HealthCheck.Severity.FAILURE ? FAIL : WARN;
+    }
   }
 
   /** The result of one check. If the requirement is not met, {@code found} includes the advice. */
@@ -41,6 +47,23 @@ public final class Checkup {
   public void add(String requirement, Verdict verdict, String message, String advice) {
     String text = verdict == Verdict.OK || advice.isEmpty() ? message : message + "; " + advice;
     findings.add(new Finding(requirement, verdict, text));
+  }
+
+  /**
+   * Records a failed check, unless a finding already says the same. {@code prefix} names the
+   * server, if there are several.
+   */
+  public void addProblem(String prefix, HealthProblem problem) {
+    if (findings.stream()
+        .noneMatch(known ->
+            known.requirement.startsWith(prefix) && known.found.startsWith(problem.message()))) {
+
+      add(
+          prefix + problem.check().id().replace('_', ' '),
+          Verdict.of(problem),
+          problem.message(),
+          "");
+    }
   }
 
   /** Adds all findings of {@code other}. */

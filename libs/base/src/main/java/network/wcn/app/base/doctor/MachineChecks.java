@@ -19,10 +19,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.Problem;
+import network.wcn.app.base.health.HealthCheck;
+import network.wcn.app.base.health.HealthProblem;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.app.base.memory.MemoryBudget;
+import network.wcn.app.base.metrics.PrometheusText;
 
 /**
  * The {@code doctor} checks that nodes and databases share: hardware, kernel limits, settings, the
@@ -181,5 +184,15 @@ public final class MachineChecks {
     } catch (Exception _) {
       return false;
     }
+  }
+
+  /**
+   * Runs every {@link HealthCheck} on this machine's server with that port. Finds nothing if it is
+   * not running.
+   */
+  public static List<HealthProblem> problemsOfServer(int metricsPort) {
+    return HttpPage.getLocal(metricsPort, "/metrics", HttpPage.TIMEOUT)
+        .map(page -> HealthCheck.run(new PrometheusText(page.body().toUtf8())))
+        .orElse(List.of());
   }
 }

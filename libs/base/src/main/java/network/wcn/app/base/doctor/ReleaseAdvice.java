@@ -94,8 +94,12 @@ public record ReleaseAdvice(JsonNode page) {
 
   /** Adds a warning if the node that served the page is older than the required release. */
   public void examine(Checkup checkup, Instant now) {
-    releaseIn(page.path(MEMBER).path("installed"))
-        .flatMap(installed -> upgradeFrom(installed, now))
-        .ifPresent(advice -> checkup.recommend("release", false, advice, ""));
+    upgradeOfNode(now).ifPresent(advice -> checkup.recommend("release", false, advice, ""));
+  }
+
+  /** Returns what the node that served the page has to do about the required release. */
+  public Optional<String> upgradeOfNode(Instant now) {
+    return releaseIn(page.path(MEMBER).path("installed"))
+        .flatMap(installed -> upgradeFrom(installed, now));
   }
 }

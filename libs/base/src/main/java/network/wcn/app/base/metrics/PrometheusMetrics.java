@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 
@@ -23,6 +24,8 @@ public final class PrometheusMetrics implements Metrics {
 
   private final Ticker ticker;
   private final Map<SeriesName, Series> seriesByName = new ConcurrentHashMap<>();
+
+  private volatile Supplier<String> machineLines = () -> "";
 
   public PrometheusMetrics(Ticker ticker) {
     this.ticker = ticker;
@@ -89,6 +92,16 @@ public final class PrometheusMetrics implements Metrics {
       SeriesName key, Series series, String wanted) {
     return new IllegalArgumentException(
         key.name() + " is a " + series.type() + " already, asked for a " + wanted);
+  }
+
+  /** Sets the lines that {@link #textForPeers} adds about the other services of this process. */
+  public void setMachineLines(Supplier<String> lines) {
+    machineLines = lines;
+  }
+
+  /** Returns the text for status pages, which can ask only nodes and databases. */
+  public String textForPeers() {
+    return text() + machineLines.get();
   }
 
   /** Returns every series as Prometheus text, sorted by name: TYPE lines, no HELP. */

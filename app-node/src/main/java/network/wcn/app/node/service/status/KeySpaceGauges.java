@@ -1,0 +1,167 @@
+package network.wcn.app.node.service.status;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.app.node.service.Timer;
+import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.NodeInspector;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.LinkSettings;
+import network.wcn.port.rpc.LinkTarget;
+import network.wcn.port.rpc.Priority;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.encryption.KeySpaceAddress;
+import network.wcn.wire.identity.PeerAddresses;
+
+/**
+ * Reports whether clients can use the registered key spaces.
+ *
+ * <p>It connects to each registered node as a new client would. The key space does not list this
+ * node and rejects it, but only after the handshake has shown whether the registered key is right.
+ */
+public final class KeySpaceGauges {
+  private static final Duration PROBE_INTERVAL = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final LinkSettings ONE_ATTEMPT =
+      new LinkSettings(TIMEOUT, PROBE_INTERVAL, 1, TIMEOUT, Priority.LOW);
+  private static final Pattern NODE = Pattern.compile("(\\w+)@(.+):(\\d{1,5})");
+
+  private enum Result {
+    CURRENT,
+    OUTDATED,
+    SILENT
+  }
+
+  private final ClusterKey clusterKey;
+  private final RpcTransport transport;
+  private final Ticker ticker;
+  private final PrometheusMetrics metrics;
+
+  @GuardedBy("this")
+  private KeySpaceRegistry registry = KeySpaceRegistry.EMPTY;
+
+  public KeySpaceGauges(
+      ClusterKey clusterKey, RpcTransport transport, Ticker ticker, PrometheusMetrics metrics) {
+    this.clusterKey = clusterKey;
+    this.transport = transport;
+    this.ticker = ticker;
+    this.metrics = metrics;
+  }
+
+  public void start(ClusterTracker tracker, Timer timer) {
+    tracker.follow((view, _) -> follow(view.keySpaces()));
+    timer.every(PROBE_INTERVAL, this::startProbe);
+  }
+
+  /** Adopts a registry, and forgets the results for the previous one. Never blocks. */
+  synchronized void follow(KeySpaceRegistry next) {
+    if (next.equals(registry)) {
+      return;
+    }
+    registry = next;
+    metrics.replaceGauges(
+        "wcn_node_key_space_pending_namespaces",
+        next.entries().stream()
+            .filter(KeySpaceRegistry.Entry::isPending)
+            .collect(
+                Collectors.groupingBy(entry -> labelsOf(entry.name()), Collectors.counting())));
+    export(next, Map.of());
+    startProbe();
+  }
+
+  private synchronized void startProbe() {
+    KeySpaceRegistry probed = registry;
+    if (!probed.entries().isEmpty()) {
+      Thread.ofVirtual().name("key-space-probe").start(() -> export(probed, probeAll(probed)));
+    }
+  }
+
+  private Map<String, List<Result>> probeAll(KeySpaceRegistry probed) {
+    Map<String, List<Result>> results = new HashMap<>();
+    for (KeySpaceRegistry.Entry entry : probed.entries()) {
+      if (!entry.isPending()) {
+        results.computeIfAbsent(
+            entry.name(),
+            _ ->
+                KeySpaceAddress.open(entry.sealedAddress(), clusterKey)
+                    .map(address ->
+                        address.nodes().stream()
+                            .gather(
+                                Gatherers.mapConcurrent(NodeInspector.MAX_CONCURRENT, this::probe))
+                            .toList())
+                    .orElse(List.of(Result.OUTDATED)));
+      }
+    }
+    return results;
+  }
+
+  private Result probe(String node) {
+    try (RpcLink link = transport.dial(targetOf(node), ONE_ATTEMPT)) {
+      var _ =
+          Deadline.after(ticker, TIMEOUT)
+              .await(ticker, POLL_INTERVAL, () -> resultOf(link) != Result.SILENT);
+      return resultOf(link);
+    } catch (IllegalArgumentException _) {
+      return Result.OUTDATED; // No client can use this address either.
+    } catch (LinkException _) {
+      return Result.SILENT; // This node is stopping.
+    }
+  }
+
+  private static Result resultOf(RpcLink link) {
+    return link.isOpen()
+        ? Result.CURRENT
+        : link.lastFailure()
+            .map(LinkException::kind)
+            .filter(LinkException.Kind::isRefusal)
+            .map(
+                kind -> kind == LinkException.Kind.WRONG_PEER_ID ? Result.OUTDATED : Result.CURRENT)
+            .orElse(Result.SILENT);
+  }
+
+  private static LinkTarget targetOf(String node) {
+    Matcher parts = NODE.matcher(node);
+    if (!parts.matches()) {
+      throw new IllegalArgumentException("a node must be <peer ID>@<host>:<port>");
+    }
+    return new LinkTarget(
+        PeerId.parse(parts.group(1)),
+        PeerAddresses.parse(parts.group(2), Integer.parseInt(parts.group(3))),
+        Api.CLUSTER);
+  }
+
+  private synchronized void export(KeySpaceRegistry probed, Map<String, List<Result>> results) {
+    if (probed.equals(registry)) {
+      metrics.replaceGauges("wcn_node_key_space_outdated_nodes", count(results, Result.OUTDATED));
+      metrics.replaceGauges("wcn_node_key_space_silent_nodes", count(results, Result.SILENT));
+    }
+  }
+
+  private static Map<List<String>, Long> count(Map<String, List<Result>> results, Result wanted) {
+    Map<List<String>, Long> series = new HashMap<>();
+    results.forEach(
+        (name, nodes) -> series.put(labelsOf(name), (long) Collections.frequency(nodes, wanted)));
+    return series;
+  }
+
+  private static List<String> labelsOf(String keySpace) {
+    return List.of("key_space", keySpace);
+  }
+}
