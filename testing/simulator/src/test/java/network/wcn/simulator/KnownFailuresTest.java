@@ -1,7 +1,6 @@
 package network.wcn.simulator;
 
 import static network.wcn.simulator.run.Guarantee.COMMANDS_MATCH_THE_MODEL;
-import static network.wcn.simulator.run.Guarantee.KEY_SPACES_ARE_FENCED;
 import static network.wcn.simulator.run.Guarantee.WRITES_ARE_DURABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -44,7 +43,6 @@ class KnownFailuresTest {
           ofCommands(321, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
           ofCommands(966, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW),
           ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
-          ofCommands(201, KEY_SPACES_ARE_FENCED, Hazard.OLD_MACHINE, Hazard.KEY_SPACES),
           ofPlain(270, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {

@@ -713,6 +713,7 @@ public final class SeededBugs {
               ClockBugs.ALL,
               CombinedBugs.ALL,
               MixedBugs.ALL,
+              FenceBugs.ALL,
               KeyBugs.ALL)
           .flatMap(List::stream)
           .toList();

@@ -53,6 +53,7 @@ public final class RandomFaults {
 
   /** Ends all faults, and waits for rebuilds. */
   public void heal() {
+    world.outdated.upgradeIfLate();
     faults.heal();
     int waits = 0;
     do {

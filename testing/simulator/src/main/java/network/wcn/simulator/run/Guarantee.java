@@ -13,6 +13,7 @@ public enum Guarantee {
       "a conditional write is applied once, to the record that it expects, or not at all"),
   COMMANDS_MATCH_THE_MODEL("commands behave as if they ran one after another on Redis"),
   EACH_REPLICA_IS_COMPLETE("once faults end, each replica and a backup alone hold every key"),
+  OLD_RELEASES_ARE_FENCED("a machine that is older than the finalized release reaches no quorum"),
   KEY_SPACES_ARE_FENCED("a network acknowledges no write to a namespace that it has handed over"),
   NOBODY_STARVES("a distant client can update a record that a near one keeps changing"),
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),

@@ -15,9 +15,9 @@ public enum Hazard {
   OLDER_HASHES(/* isKnownToFail= */ false),
   /** The release is finalized during the run, and each gateway learns of that in its own time. */
   LATE_GATEWAYS(/* isKnownToFail= */ true),
-  /** One machine runs the release before the finalized one. */
-  OLD_MACHINE(/* isKnownToFail= */ true),
-  /** A namespace is handed over to a key space. */
+  /** One machine runs a release before the finalized one, and is upgraded late. */
+  OLD_MACHINE(/* isKnownToFail= */ false),
+  /** A namespace is handed over to a key space, and one operator never learns of that. */
   KEY_SPACES(/* isKnownToFail= */ false),
   /** A machine can call the others, but nobody can call it. */
   ONE_WAY_PARTITIONS(/* isKnownToFail= */ false),

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.BiPredicate;
 import network.wcn.simulator.run.SimulationSettings;
 
 /**
@@ -20,6 +21,10 @@ public final class Links {
   private final EventQueue queue;
   private final SplittableRandom random;
   private final int duplicatePercent;
+
+  /** Whether one of two endpoints refuses connections with the other. */
+  private final BiPredicate<Integer, Integer> isRefused;
+
   private final Set<Integer> cutOff = new HashSet<>();
 
   /** Since when each single route has been cut. */
@@ -37,7 +42,12 @@ public final class Links {
     }
   }
 
-  Links(EventQueue queue, SplittableRandom random, SimulationSettings settings) {
+  Links(
+      EventQueue queue,
+      SplittableRandom random,
+      SimulationSettings settings,
+      BiPredicate<Integer, Integer> isRefused) {
+    this.isRefused = isRefused;
     this.queue = queue;
     this.random = random;
     this.lossPercent = settings.lossPercent();
@@ -80,6 +90,7 @@ public final class Links {
   private boolean isCut(int one, int other) {
     return cutOff.contains(one)
         || cutOff.contains(other)
+        || isRefused.test(one, other)
         || cutSinceNanos.containsKey(Route.between(one, other));
   }
 
@@ -87,6 +98,7 @@ public final class Links {
   boolean isKnownCut(int caller, int callee) {
     Long since = cutSinceNanos.get(Route.between(caller, callee));
     return (since != null && queue.nowNanos() - since >= World.DETECTION_NANOS)
+        || isRefused.test(caller, callee)
         || isInboundCut(caller, callee, World.DETECTION_NANOS);
   }
 

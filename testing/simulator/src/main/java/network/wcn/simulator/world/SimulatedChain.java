@@ -177,7 +177,7 @@ public final class SimulatedChain {
     KeyspaceProposal proposal =
         KeyspaceProposal.of(
             view(),
-            dataReader(/* isOldRelease= */ false).settings(view().settings()),
+            dataReader(/* ignoredFlags= */ 0).settings(view().settings()),
             placement,
             /* fingerprint= */ 0);
     placements.add(proposal.settings().placements());
@@ -186,14 +186,14 @@ public final class SimulatedChain {
         new ContractCall.StartMigration(proposal.keyspace()));
   }
 
-  private SimplifiedDataReader dataReader(boolean isOldRelease) {
+  private SimplifiedDataReader dataReader(int ignoredFlags) {
     return new SimplifiedDataReader(
         world.scenario.propagationSeconds(),
         migrationConcurrency,
         placements,
         world.liar.isPresent(),
         world.maxTtl,
-        isOldRelease);
+        ignoredFlags);
   }
 
   /** Returns the keyspace in force, and the one that a migration leads to. */
@@ -231,13 +231,19 @@ public final class SimulatedChain {
 
   /** Returns a view reader for one node. All readers share one cache of computed keyspaces. */
   public ClusterViewReader reader() {
-    return reader(/* isOldRelease= */ false);
+    return reader(/* ignoredFlags= */ 0);
   }
 
-  /** A node of the previous release ignores finalizing and key spaces. */
-  ClusterViewReader reader(boolean isOldRelease) {
+  /** Returns the reader of an operator's nodes, which may belong to the {@link OutdatedMachine}. */
+  ClusterViewReader readerOf(int slot) {
+    return reader(
+        (world.outdated.runsOldRelease(slot) ? FINALIZED : 0)
+            | (world.outdated.missesKeySpaces(slot) ? HAS_KEY_SPACE : 0));
+  }
+
+  private ClusterViewReader reader(int ignoredFlags) {
     return new ClusterViewReader(
-        dataReader(isOldRelease),
+        dataReader(ignoredFlags),
         layout -> keyspaces.computeIfAbsent(layout, _ -> Keyspace.of(layout, computedShards())));
   }
 
@@ -325,7 +331,7 @@ public final class SimulatedChain {
       List<Map<Integer, Placement>> placements,
       boolean allowsVerifiedNamespaces,
       Duration maxTtl,
-      boolean isOldRelease)
+      int ignoredFlags)
       implements ContractDataReader {
     @Override
     public NetworkReleases releases(ContractSettings settings) {
@@ -342,7 +348,7 @@ public final class SimulatedChain {
     }
 
     private boolean has(ContractSettings settings, int flag) {
-      return !isOldRelease && (settings.extra().at(1) & flag) != 0;
+      return (settings.extra().at(1) & flag & ~ignoredFlags) != 0;
     }
 
     @Override

@@ -97,7 +97,7 @@ public final class SimulatedNode {
     this.reports = new SimulatedReports(world, this);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
     this.clock = world.clocks.newClock();
-    ClusterViewReader reader = world.chain.reader(world.isOldMachine(slot));
+    ClusterViewReader reader = world.chain.readerOf(slot);
     this.view = reader.read(world.chain.view()).orElseThrow();
     this.succession = new ViewSuccession(reader, view);
     boolean hasSigningKey = nodeIndex == 0 || world.splitRandom().nextInt(4) == 0;
@@ -135,7 +135,7 @@ public final class SimulatedNode {
    */
   public void restartFrom(ContractView old) {
     crash();
-    ClusterViewReader reader = world.chain.reader(world.isOldMachine(slot));
+    ClusterViewReader reader = world.chain.readerOf(slot);
     view = reader.read(old).orElseThrow();
     succession = new ViewSuccession(reader, view);
     isChainReachable = false;
@@ -359,7 +359,8 @@ public final class SimulatedNode {
       return;
     }
     Optional<Refusal> refusal =
-        NodeRights.check(view, caller, RequestSummary.of(request), clock.unixNanos());
+        NodeRights.check(view, caller, RequestSummary.of(request), clock.unixNanos())
+            .or(() -> NodeRights.refusalInKeySpace(view, request));
     if (refusal.isPresent()) {
       answer.accept(StorageResponse.of(refusal.get()));
       return;
@@ -441,7 +442,8 @@ public final class SimulatedNode {
             Optional<Refusal> refusal = refusal(request);
             if (refusal.isPresent()) {
               answer.accept(StorageResponse.of(refusal.get()));
-            } else if (world.isOldMachine(slot) && request.operation() instanceof Operation.OfKey) {
+            } else if (world.outdated.runsOldRelease(slot)
+                && request.operation() instanceof Operation.OfKey) {
               answer.accept(ReplicaMessages.NOT_UNDERSTOOD);
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
@@ -468,7 +470,10 @@ public final class SimulatedNode {
   /** Coordinates an operation. {@code answer} is never called if this node crashes meanwhile. */
   public void coordinate(Operation operation, boolean wasQueued, Consumer<StorageResponse> answer) {
     CoordinationContext context = context(operation).withOverload(wasQueued);
-    coordinate(operation, world.readsAskAll() ? context.forRepair() : context, answer);
+    coordinate(
+        operation,
+        world.readsAskAll() ? context.forRepair() : context,
+        world.outdated.checking(slot, answer));
   }
 
   /** Reads a record so that all replicas that lag are repaired. */

@@ -29,6 +29,7 @@ public final class World {
   public final EventQueue queue = new EventQueue();
   public final Clocks clocks;
   public final Links network;
+  public final OutdatedMachine outdated = new OutdatedMachine(this);
   public final Scenario scenario;
   public final List<SimulatedOperator> operators = new ArrayList<>();
   public final SimulatedChain chain;
@@ -150,7 +151,7 @@ public final class World {
             queue,
             random.split(),
             !conditions.runsCommands() || conditions.has(Hazard.SERVER_CLOCK_SKEW));
-    this.network = new Links(queue, random.split(), settings);
+    this.network = new Links(queue, random.split(), settings, outdated::isRefusedBetween);
     this.chain = new SimulatedChain(this, random.split());
     for (int slot = 0; slot < settings.operators(); slot++) {
       operators.add(new SimulatedOperator(this, slot));
@@ -225,11 +226,6 @@ public final class World {
       trace(() -> "operator " + slot + " is cut off");
       network.cutOff(slot);
     }
-  }
-
-  /** Returns whether an operator runs the release before the finalized one. */
-  boolean isOldMachine(int slot) {
-    return conditions.has(Hazard.OLD_MACHINE) && slot == 1;
   }
 
   /** Advances the virtual time by {@code nanos}, and runs all events that are due. */
