@@ -4,14 +4,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.listener.ClientListeners;
 import network.wcn.client.internal.operation.OperationRunner;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractView;
@@ -28,17 +31,24 @@ import network.wcn.wire.onchain.KeySpaceSettings;
  * operation, and never falls back to the parent. Thread-safe.
  */
 final class KeySpaceRouter implements AutoCloseable {
-  private record Route(String name, KeySpaceAddress address) {}
+  /** How long operations in flight may still use the client of a replaced registration. */
+  private static final long RETIREMENT_SECONDS = 60;
+
+  /** {@code registration} is the sealed address, which each registration seals anew. */
+  private record Route(String name, KeySpaceAddress address, Bytes registration) {}
 
   private final Optional<ClusterKey> parentKey;
   private final Function<KeySpaceAddress, WcnClient> connector;
   private final ClientListeners listeners;
 
   /**
-   * One client for each key space, by its cluster key. Once connected, it follows that network's
-   * nodes itself.
+   * One client for each registration. Once connected, it follows that network's nodes itself, but
+   * it cannot follow a restore, which keeps only the cluster key.
    */
-  private final Map<ClusterKey, CompletableFuture<WcnClient>> clients = new ConcurrentHashMap<>();
+  private final Map<Bytes, CompletableFuture<WcnClient>> clients = new ConcurrentHashMap<>();
+
+  /** The action that closes each retired client. */
+  private final Set<Runnable> retired = ConcurrentHashMap.newKeySet();
 
   private volatile Map<Namespace, Route> routes = Map.of();
   private volatile boolean isClosed;
@@ -61,10 +71,11 @@ final class KeySpaceRouter implements AutoCloseable {
     for (KeySpaceRegistry.Entry entry : KeySpaceSettings.in(view.settings()).entries()) {
       parentKey
           .flatMap(key -> KeySpaceAddress.open(entry.sealedAddress(), key))
-          .ifPresent(address -> next.put(entry.namespace(), new Route(entry.name(), address)));
+          .ifPresent(address ->
+              next.put(entry.namespace(), new Route(entry.name(), address, entry.sealedAddress())));
     }
     routes = next;
-    closeClientsExcept(next.values().stream().map(route -> route.address.clusterKey()).toList());
+    retireClientsExcept(next.values().stream().map(Route::registration).toList());
   }
 
   /**
@@ -117,7 +128,7 @@ final class KeySpaceRouter implements AutoCloseable {
   private CompletableFuture<WcnClient> clientOf(Route route) {
     CompletableFuture<WcnClient> client =
         clients.compute(
-            route.address.clusterKey(),
+            route.registration,
             (unused, known) ->
                 known != null && !known.isCompletedExceptionally()
                     ? known
@@ -138,17 +149,30 @@ final class KeySpaceRouter implements AutoCloseable {
     }
   }
 
-  private void closeClientsExcept(List<ClusterKey> kept) {
+  private void retireClientsExcept(List<Bytes> kept) {
     clients.forEach((key, client) -> {
       if (!kept.contains(key) && clients.remove(key, client)) {
-        var unused = client.thenAccept(WcnClient::close);
+        Runnable closing =
+            () -> {
+              var unused = client.thenAccept(WcnClient::close);
+            };
+        retired.add(closing);
+        CompletableFuture.delayedExecutor(RETIREMENT_SECONDS, TimeUnit.SECONDS, Futures.CALLBACKS)
+            .execute(() -> closeRetired(closing));
       }
     });
+  }
+
+  private void closeRetired(Runnable closing) {
+    if (retired.remove(closing)) {
+      closing.run();
+    }
   }
 
   @Override
   public void close() {
     isClosed = true;
-    closeClientsExcept(List.of());
+    retireClientsExcept(List.of());
+    retired.forEach(this::closeRetired);
   }
 }

@@ -76,7 +76,7 @@ public record ContractView(
         owner, settings, operatorSlots, keyspaces, keyspaceVersion, migration, maintenance, next);
   }
 
-  ContractView withSettings(ContractSettings next) {
+  public ContractView withSettings(ContractSettings next) {
     return new ContractView(
         owner, next, operatorSlots, keyspaces, keyspaceVersion, migration, maintenance, version);
   }

@@ -115,6 +115,15 @@ public record KeySpaceRegistry(List<Entry> entries) {
             .toList());
   }
 
+  /** Returns the registry with {@code newer} in place of any entries for the same namespaces. */
+  public KeySpaceRegistry updatedBy(KeySpaceRegistry newer) {
+    return new KeySpaceRegistry(
+        Stream.concat(
+                entries.stream().filter(entry -> newer.find(entry.namespace).isEmpty()),
+                newer.entries.stream())
+            .toList());
+  }
+
   public KeySpaceRegistry without(Predicate<Entry> isRemoved) {
     return new KeySpaceRegistry(entries.stream().filter(isRemoved.negate()).toList());
   }

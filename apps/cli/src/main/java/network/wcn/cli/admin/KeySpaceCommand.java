@@ -57,6 +57,10 @@ final class KeySpaceCommand extends CommandGroup {
           /* referencePrompts= */ true)) {
         registration(contract, session)
             .add(name, client, network.clientNodes(), clusterKey, () -> {});
+        contract
+            .output()
+            .note(
+                "The key space must also list the namespace's other clients, including each gateway that serves it to a user.");
       }
     });
   }

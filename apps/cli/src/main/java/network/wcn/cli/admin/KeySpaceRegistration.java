@@ -11,6 +11,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.cli.probe.SkippedOperators;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import network.wcn.client.OperationException;
@@ -27,6 +28,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
+import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
@@ -79,9 +81,7 @@ public record KeySpaceRegistration(
       requireNoConflict(name, namespace, parentKey, clusterKey);
       boolean isNew =
           registry().find(namespace).map(KeySpaceRegistry.Entry::isPending).orElse(true);
-      if (isNew) {
-        requireEmpty(records);
-      }
+
       grantAccess.run();
       requireUsable(
           new ClientConfig(
@@ -92,6 +92,9 @@ public record KeySpaceRegistration(
               client.namespaceKey()),
           records.maxTtl());
       if (isNew) {
+        // The owner deletes records after this check, so everything else that can fail comes first.
+        int _ = awaitNodes(parentKey);
+        requireEmpty(records);
         stopWrites(name, namespace, parentKey);
         requireEmpty(records);
       }
@@ -135,13 +138,29 @@ public record KeySpaceRegistration(
   /** If the namespace has records in the parent, cancels its pending registration and fails. */
   private void requireEmpty(Records records) {
     Namespace namespace = records.async().namespace();
-    if (output.during(
-        "Looking for records of the namespace", () -> records.keys("").iterator().hasNext())) {
+    Optional<String> problem =
+        output.during(
+            "Looking for records of the namespace",
+            () -> problemWith(new NamespaceContent(records)));
+    if (problem.isPresent()) {
       editor.accept(
           old -> old.without(entry -> entry.isPending() && entry.namespace().equals(namespace)));
       throw new CommandException(
-          "the namespace has records in this network, so it was not registered; see docs/deploy/key-spaces.md#existing-records");
+          problem.get() + "; see docs/deploy/key-spaces.md#existing-records");
     }
+  }
+
+  private static Optional<String> problemWith(NamespaceContent content) {
+    Optional<Bytes> unexported = content.findUnexportedKey();
+    if (unexported.isPresent()) {
+      return Optional.of(
+          "the namespace has the key 0x%s, which an export omits. Move it to another key before you delete anything"
+              .formatted(unexported.get().toHex()));
+    }
+    return content.hasOrdinaryKeys()
+        ? Optional.of(
+            "the namespace has records in this network, so it was not registered. All other checks have passed")
+        : Optional.empty();
   }
 
   /**
@@ -173,7 +192,12 @@ public record KeySpaceRegistration(
 
   private void stopWrites(String name, Namespace namespace, ClusterKey parentKey) {
     editor.accept(old -> old.withPending(name, namespace));
-    awaitNodes(parentKey);
+    int silentCount = awaitNodes(parentKey);
+    if (silentCount > 0) {
+      output.warn(
+          "%d of %d nodes did not reply, and are assumed to be down"
+              .formatted(silentCount, KnownView.nodesOf(view.get(), parentKey).size()));
+    }
     Duration wait = KeySpaceRegistry.timeToStopWrites(SettingsCodec.decode(view.get().settings()));
     output.note(
         "Waiting %d s until no node accepts writes of the namespace..."
@@ -182,20 +206,24 @@ public record KeySpaceRegistration(
   }
 
   /**
-   * Waits until the parent's nodes have the current view. A node with an older view would keep
-   * accepting writes that no other client can read.
+   * Waits until the parent's nodes have the current view, and returns how many do not reply. Those
+   * must be too few for a quorum, because only replicas with the view refuse writes.
    */
-  private void awaitNodes(ClusterKey parentKey) {
-    ContractView pending = view.get();
-    List<NodeEndpoint> nodes = KnownView.nodesOf(pending, parentKey);
-    int silentCount =
+  private int awaitNodes(ClusterKey parentKey) {
+    ContractView current = view.get();
+    List<NodeEndpoint> nodes = KnownView.nodesOf(current, parentKey);
+    List<NodeEndpoint> silent =
         output.during(
-            "Asking the nodes", () -> ViewPropagation.await(pending, nodes, PROPAGATION_ATTEMPTS));
-    if (silentCount > 0) {
-      output.warn(
-          "%d of %d nodes did not reply, and are assumed to be down"
-              .formatted(silentCount, nodes.size()));
-    }
+            "Asking the nodes", () -> ViewPropagation.await(current, nodes, PROPAGATION_ATTEMPTS));
+    SkippedOperators.requireMinority(
+        current,
+        current.operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .map(new OnChainData(parentKey)::operator)
+            .filter(operator -> operator.nodes().stream().anyMatch(silent::contains))
+            .map(operator -> current.slotOf(operator.id()).orElseThrow())
+            .collect(Collectors.toSet()));
+    return silent.size();
   }
 
   public void remove(String name, boolean isForced) {

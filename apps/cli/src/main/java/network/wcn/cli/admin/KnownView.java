@@ -44,7 +44,7 @@ record KnownView(String node, BigInteger version) {
   }
 
   private static Optional<KnownView> ask(NodeProbe probe, NodeEndpoint node) {
-    String name = node.peerId() + "@" + node.address() + ":" + node.primaryPort();
+    String name = nameOf(node);
     try {
       return Optional.of(new KnownView(name, probe.view(node, TIMEOUT).version()));
     } catch (LinkException _) {
@@ -53,5 +53,9 @@ record KnownView(String node, BigInteger version) {
       Thread.currentThread().interrupt();
       throw new CommandException("interrupted while querying the node " + name, e);
     }
+  }
+
+  static String nameOf(NodeEndpoint node) {
+    return node.peerId() + "@" + node.address() + ":" + node.primaryPort();
   }
 }

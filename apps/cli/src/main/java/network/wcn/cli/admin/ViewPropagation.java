@@ -19,10 +19,10 @@ final class ViewPropagation {
   /**
    * Returns once all nodes that reply have {@code view} or a newer one.
    *
-   * @return how many nodes did not reply
+   * @return the nodes that did not reply
    * @throws CommandException if a node still has an older view at the last attempt
    */
-  static int await(ContractView view, List<NodeEndpoint> nodes, int maxAttempts) {
+  static List<NodeEndpoint> await(ContractView view, List<NodeEndpoint> nodes, int maxAttempts) {
     for (int attempt = 1; ; attempt++) {
       List<KnownView> replies = KnownView.ask(view, nodes);
       List<String> lagging =
@@ -31,7 +31,8 @@ final class ViewPropagation {
               .map(KnownView::node)
               .toList();
       if (lagging.isEmpty()) {
-        return nodes.size() - replies.size();
+        List<String> replied = replies.stream().map(KnownView::node).toList();
+        return nodes.stream().filter(node -> !replied.contains(KnownView.nameOf(node))).toList();
       }
       if (attempt == maxAttempts) {
         throw new CommandException(

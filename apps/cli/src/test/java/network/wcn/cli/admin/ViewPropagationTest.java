@@ -18,7 +18,7 @@ class ViewPropagationTest {
         ProbedNode frozen = new ProbedNode(network::view)) {
       List<NodeEndpoint> nodes = List.of(current.endpoint(), frozen.endpoint());
       frozen.keepView();
-      assertThat(ViewPropagation.await(network.view(), nodes, 1)).isZero();
+      assertThat(ViewPropagation.await(network.view(), nodes, 1)).isEmpty();
 
       network.submit(0, new ContractCall.AddNodeOperator(network.entry(6)));
 

@@ -17,7 +17,6 @@ import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.client.ClientConfig;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.KeySpaceRegistry;
@@ -51,14 +50,10 @@ final class AccessCommands {
         : operator;
   }
 
-  private static Optional<String> keySpaceOf(RunningNetwork network, String client) {
-    return network
-        .plan()
-        .client(client)
-        .flatMap(Client::namespace)
-        .flatMap(key ->
-            KeySpaceSettings.in(network.view().settings()).find(Namespace.ofKey(key.publicKey())))
-        .map(KeySpaceRegistry.Entry::name);
+  private static Stream<String> keySpacesOf(RunningNetwork network) {
+    return KeySpaceSettings.in(network.view().settings()).entries().stream()
+        .map(KeySpaceRegistry.Entry::name)
+        .distinct();
   }
 
   private static List<AuthorizedClient> clientsExcept(NodeOperator operator, PeerId peer) {
@@ -103,10 +98,10 @@ final class AccessCommands {
                 : plan.withClient(name, client.withAccess(false)));
         PeerId peer = network.plan().client(name).orElseThrow().peer();
         listOnAllMachines(network, peer);
-        keySpaceOf(network, name)
-            .ifPresent(keySpace ->
+        keySpacesOf(network)
+            .forEach(keySpace ->
                 options.warn(
-                    "its namespace is in the key space %s; repeat wcn network key-space add to give it access there"
+                    "if it needs a namespace in the key space %s, repeat wcn network key-space add to give it access there"
                         .formatted(keySpace)));
         network.synchronize();
         Path file = directory.clientFile(name);
@@ -179,10 +174,10 @@ final class AccessCommands {
             before.plan().client(name).map(Client::peer).orElseGet(() -> PeerId.parse(name));
         network.update((_, operator) -> operator.withClients(clientsExcept(operator, peer)));
         network.synchronize();
-        keySpaceOf(network, name)
-            .ifPresent(keySpace ->
+        keySpacesOf(network)
+            .forEach(keySpace ->
                 options.warn(
-                    "it can still use the key space %s; run wcn network revoke %s in that network's directory"
+                    "it may still have access to the key space %s; run wcn network revoke %s in that network's directory"
                         .formatted(keySpace, Client.nameInKeySpace(peer))));
         List<String> remainingClients = network.observe().clientNames();
         options.answer(

@@ -17,7 +17,6 @@ import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.cli.admin.KeySpaceRegistration;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
-import network.wcn.wire.identity.SecretKey;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +29,7 @@ final class KeySpaceCommand extends CommandGroup {
       name = "add",
       description = {
         KeySpaceRegistration.ADD,
-        "All clients that share the namespace get access to the key space. Repeat the command after adding such a client, or after replacing the key space's machines."
+        "All clients get access to the key space, because a gateway may serve the namespace to a user. Repeat the command after adding a client, or after replacing the key space's machines."
       })
   void add(
       @Mixin DirectoryOptions options,
@@ -75,18 +74,20 @@ final class KeySpaceCommand extends CommandGroup {
               client,
               nodes,
               keySpace.plan().clusterKey(),
-              () -> grantAccess(parent.plan(), client.namespaceKey(), keySpace));
+              () -> grantAccess(parent.plan(), keySpace));
+      options.note(
+          "Back up this network now: its earlier backups do not know of the registration.");
     }
   }
 
   /**
-   * Adds the namespace's clients to the key space's plan, without their keys, so that its future
-   * machines list them too.
+   * Adds the parent's clients to the key space's plan, without their keys, so that its future
+   * machines list them too. As in the parent, each can use only the namespaces whose keys it has.
+   * The plan does not know which those are: a gateway gets them from its users file.
    */
-  private static void grantAccess(
-      NetworkPlan parent, Optional<SecretKey> namespaceKey, RunningNetwork keySpace) {
+  private static void grantAccess(NetworkPlan parent, RunningNetwork keySpace) {
     for (Client client : parent.clients().values()) {
-      if (client.hasAccess() && client.namespace().equals(namespaceKey)) {
+      if (client.hasAccess()) {
         try {
           keySpace.change(plan ->
               plan.withClient(

@@ -128,9 +128,16 @@ final class RestoreCommand implements Callable<Integer> {
                       ("it needs the key of %s, but %s is the key of %s. After a key rotation, the"
                               + " previous key is kept as owner/%1$s.key")
                           .formatted(view.owner(), keyFile, owner.id())));
+      LaterRegistrations registrations =
+          LaterRegistrations.find(
+              keyFile, backup.header().view(), sealed.clusterKey(), options::warn);
+      registrations.warnings().forEach(options::warn);
       Restoration restoration =
           new Restoration(
-              ObservedNetwork.of(view, sealed), freshPlan, options.replicas(), renewsKeys);
+              ObservedNetwork.of(registrations.appliedTo(view), sealed),
+              freshPlan,
+              options.replicas(),
+              renewsKeys);
       restoration.warnings().forEach(options::warn);
       AccountCipher cipher =
           sealed
@@ -158,6 +165,7 @@ final class RestoreCommand implements Callable<Integer> {
                       + " machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),
+              LaterRegistrations.REMINDER,
               "Once all machines are ready, delete the files named \"records\" here, and restart"
                   + " the clients with the configuration files from this directory."),
           new JsonObject()

@@ -11,6 +11,7 @@ import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.GatewayLeftovers;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,7 @@ class KeySpaceIT {
       keySpace.start(1, 2, 3);
       String _ = parent.network("status --wait").done();
       String _ = keySpace.network("status --wait").done();
+      String _ = parent.network("grant proxy").done();
       ClientConfig config = ClientConfig.read(net.resolve("client.json"));
       String register = "key-space add eu --client client --network " + europe;
       assertThat(parent.network(register + "/missing").err()).contains("set --network to");
@@ -42,6 +44,7 @@ class KeySpaceIT {
         records.set("old", "value", TTL);
         assertThat(parent.network(register).err()).contains("has records in this network");
         records.del("old");
+        records.set(GatewayLeftovers.PREFIX.concat(Bytes.utf8("old")), Bytes.empty(), TTL);
 
         parent.stop(3);
         keySpace.stop(1);
@@ -52,6 +55,11 @@ class KeySpaceIT {
         await().ignoreExceptions().untilAsserted(() -> records.set("cart", "full", TTL));
         assertThat(parent.client("client.json", "get cart").done()).startsWith("full");
         assertRefusedWithoutClusterKey(config);
+        try (WcnClient gateway = WcnClient.connect(net.resolve("clients/proxy.json"))) {
+          assertThat(gateway.namespace(config.namespaceKey().orElseThrow()).getString("cart"))
+              .as("another client with the namespace's key, such as a gateway with users")
+              .contains("full");
+        }
         assertThat(parent.network("key-space remove eu").err()).contains("--force");
         assertThat(parent.network("grant shop --share-with client").err())
             .contains("repeat wcn network key-space add");

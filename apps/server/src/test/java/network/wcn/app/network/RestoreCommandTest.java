@@ -11,10 +11,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.backup.BackupReader;
+import network.wcn.app.backup.BackupWriter;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.ContractContent;
 import network.wcn.app.network.plan.Machine;
@@ -22,6 +25,8 @@ import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.plan.SealedPlan;
 import network.wcn.app.network.running.Restoration;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.NetworkSettings;
@@ -30,6 +35,7 @@ import network.wcn.domain.release.Release;
 import network.wcn.domain.usage.ClientQuota;
 import network.wcn.domain.usage.Quotas;
 import network.wcn.port.storage.engine.FileTree;
+import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
 import network.wcn.wire.onchain.QuotaSettings;
 import network.wcn.wire.onchain.ReleaseSettings;
@@ -188,5 +194,69 @@ class RestoreCommandTest {
 
     assertThat(FileTree.namesIn(root.resolve("net")))
         .containsExactlyInAnyOrder("192.0.2.1", "owner", "clients", "client.json");
+  }
+
+  @Test
+  void aKeySpaceThatWasRegisteredAfterTheBackupKeepsItsNamespace() throws IOException {
+    NetworkPlan plan = restored("lost", "--host 127.0.0.1");
+    Bytes address =
+        new KeySpaceAddress(NetworkPlan.random().clusterKey(), List.of()).seal(plan.clusterKey());
+    KeySpaceRegistry registry =
+        KeySpaceRegistry.EMPTY
+            .withPending("eu", Namespace.SHARED)
+            .withAddress("eu", Namespace.SHARED, address);
+    ContractView lost = savedView("lost");
+    new NetworkDirectory(root.resolve("lost"))
+        .saveView(
+            new ViewBackup(
+                plan.address(),
+                lost.withSettings(KeySpaceSettings.appliedTo(lost.settings(), registry))));
+
+    Commands.Result result =
+        restore(BACKUP, root.resolve("lost/owner/owner.key"), "again --host 127.0.0.1");
+
+    assertThat(result.err()).contains("stays in the key space eu");
+    assertThat(KeySpaceSettings.in(savedView("again").settings())).isEqualTo(registry);
+  }
+
+  private ContractView savedView(String name) throws IOException {
+    return ViewBackup.decode(Bytes.wrap(Files.readAllBytes(root.resolve(name, "owner/view"))))
+        .view();
+  }
+
+  @Test
+  void aFinalizedBackupIsRestoredIntoFilesThatEarlierReleasesRefuse() throws IOException {
+    assertThat(
+            restore(
+                    FIXTURES.resolve("format-2.wcn"),
+                    FIXTURES.resolve("format-2.key"),
+                    "net --host 192.0.2.1")
+                .done())
+        .contains("contain 1 records");
+    NetworkPlan _ = restored("unfinalized", "--host 192.0.2.1");
+
+    assertThat(Files.readAllBytes(root.resolve("net/192.0.2.1/records")))
+        .startsWith(Bytes.utf8("WCNNET\2").toArray());
+    assertThat(Files.readAllBytes(root.resolve("unfinalized/192.0.2.1/records")))
+        .startsWith(Bytes.utf8("WCNNET\1").toArray());
+  }
+
+  @Test
+  void aBackupThatIsFinalizedAtALaterReleaseIsRefused() throws IOException {
+    NetworkPlan plan = restored("net", "--host 127.0.0.1");
+    ContractView view = savedView("net");
+    ContractView later =
+        view.withSettings(
+            ReleaseSettings.appliedTo(
+                view.settings(), NetworkReleases.NONE.finalizing(new Release(99, 0, 0))));
+    Path file = root.resolve("later.wcn");
+    new BackupWriter(
+            Files.newOutputStream(file),
+            new ViewBackup(plan.address(), later),
+            plan.owner().cipher(),
+            Instant.EPOCH)
+        .finish();
+
+    assertThat(restore(file, KEY, "again --host 127.0.0.1").err()).contains("needs release 99.0.0");
   }
 }

@@ -43,6 +43,9 @@ import network.wcn.port.storage.engine.FileTree;
  * </pre>
  */
 public record NetworkDirectory(Path path) {
+  /** The name of the saved view, which is beside the owner's key. */
+  public static final String VIEW = "view";
+
   /** The name of the client whose file is {@code client.json}. */
   public static final String FIRST_CLIENT = "client";
 
@@ -77,7 +80,7 @@ public record NetworkDirectory(Path path) {
   }
 
   public void saveView(ViewBackup view) throws IOException {
-    SecretFolder.write(path.resolve(OWNER, "view"), view.encode());
+    SecretFolder.write(path.resolve(OWNER, VIEW), view.encode());
   }
 
   public Path clientFile(String name) {

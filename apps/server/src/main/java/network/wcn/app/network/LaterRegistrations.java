@@ -1,0 +1,76 @@
+package network.wcn.app.network;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.input.InputException;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.encryption.KeySpaceAddress;
+import network.wcn.wire.onchain.KeySpaceSettings;
+
+/**
+ * The key spaces that were registered after a backup was made. Without them, a restored network
+ * would serve their namespaces itself, with the records of that time. They are taken from the view
+ * that the owner's directory keeps beside the owner's key.
+ */
+record LaterRegistrations(KeySpaceRegistry registry) {
+  static final String REMINDER =
+      "If a key space was registered after that time, check that wcn network key-space list shows it before you start its clients. Otherwise they get outdated records; see docs/deploy/key-spaces.md#restoring.";
+
+  /** Returns none if the view is missing, older than the backup, or of an unrelated network. */
+  static LaterRegistrations find(
+      Path keyFile, ViewBackup backup, ClusterKey clusterKey, Consumer<String> warnings) {
+    List<KeySpaceRegistry.Entry> known = KeySpaceSettings.in(backup.view().settings()).entries();
+    return new LaterRegistrations(
+        read(keyFile.resolveSibling(NetworkDirectory.VIEW), warnings)
+            .filter(saved -> mayBeNewer(saved, backup))
+            .map(saved -> KeySpaceSettings.in(saved.view().settings()))
+            .orElse(KeySpaceRegistry.EMPTY)
+            .without(entry ->
+                known.contains(entry)
+                    || KeySpaceAddress.open(entry.sealedAddress(), clusterKey).isEmpty()));
+  }
+
+  /** A network that was restored before has another address, and counts its versions anew. */
+  private static boolean mayBeNewer(ViewBackup saved, ViewBackup backup) {
+    return !saved.network().equals(backup.network())
+        || saved.view().version().compareTo(backup.view().version()) > 0;
+  }
+
+  private static Optional<ViewBackup> read(Path file, Consumer<String> warnings) {
+    try {
+      return Files.isRegularFile(file)
+          ? Optional.of(ViewBackup.decode(Bytes.wrap(Files.readAllBytes(file))))
+          : Optional.empty();
+    } catch (IOException | MalformedMessageException e) {
+      warnings.accept(
+          file
+              + " cannot be read, so only the backup's key spaces are restored: "
+              + InputException.causeOf(e));
+      return Optional.empty();
+    }
+  }
+
+  ContractView appliedTo(ContractView view) {
+    return view.withSettings(
+        KeySpaceSettings.appliedTo(
+            view.settings(), KeySpaceSettings.in(view.settings()).updatedBy(registry)));
+  }
+
+  List<String> warnings() {
+    return registry.entries().stream()
+        .map(entry ->
+            "the namespace %s stays in the key space %s, as the owner's directory says. Any records of it in the backup are not served"
+                .formatted(entry.namespace(), entry.name()))
+        .toList();
+  }
+}
