@@ -46,28 +46,28 @@ class PackagedJvmIT {
   private static final int CALLERS = 64;
   private static final int ROUND_OPERATIONS = 5_000;
   private static final int PIPELINED_KEYS = 500;
-  private static final int COMPILED_ROUNDS = TestTier.size(10, 100);
+  private static final int COMPILED_ROUNDS = TestTier.size(25, 100);
 
-  /** Ends the test if a method never gets hot, for example because it was renamed. */
+  /** Ends the test if a package never gets hot, for example because it was renamed. */
   private static final int MAX_WARM_UP_ROUNDS = 100;
 
   /** The first gateway's port, relative to the base port of {@code wcn network init}. */
   private static final int GATEWAY_OFFSET = 41;
 
-  /** Methods on the way of a read and a write, from the socket to the storage engine. */
-  private static final List<String> HOT_METHODS =
+  /**
+   * The packages on the way of a read and a write, from the socket to the storage engine. A single
+   * method would not do: it gets no code of its own if C2 has inlined it into its callers first.
+   */
+  private static final List<String> HOT_PACKAGES =
       List.of(
-          "gateway.resp.InlineWords.word",
-          "adapter.quic.ServedCall.run",
-          "wire.storage.StorageCodec.readRequest",
-          "wire.storage.StorageCodec.writeAnswer",
-          "app.node.service.coordination.CoordinatorService.serve",
-          "app.node.service.coordination.RunningOperation.dispatch",
-          "app.db.service.request.DatabaseService.serve",
-          "app.db.service.commit.GroupCommitter.offer",
-          "wire.stored.RowCodec.decode",
-          "adapter.rocksdb.Rows.get",
-          "adapter.rocksdb.Rows.put");
+          "gateway.resp",
+          "adapter.quic",
+          "wire.storage",
+          "app.node.service.coordination",
+          "domain.replication.coordination",
+          "app.db.service.request",
+          "app.db.service.commit",
+          "adapter.rocksdb");
 
   private final int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
   private final List<ProcessHandle> servers = new ArrayList<>();
@@ -86,13 +86,13 @@ class PackagedJvmIT {
         Callers callers = callers(config);
         callers.fill(client, statistics, /* withRecords= */ true, /* withMap= */ true);
 
-        for (List<String> cold = HOT_METHODS; !cold.isEmpty(); cold = notOptimized(place)) {
+        for (List<String> cold = HOT_PACKAGES; !cold.isEmpty(); cold = notOptimized(place)) {
           assertThat(round)
               .as("rounds without C2 code for %s", cold)
               .isLessThan(MAX_WARM_UP_ROUNDS);
           runRound(callers, client);
         }
-        System.out.println("C2 had compiled the hot methods after round " + round);
+        System.out.println("C2 had compiled the hot packages after round " + round);
         for (int i = 0; i < COMPILED_ROUNDS; i++) {
           runRound(callers, client);
         }
@@ -189,14 +189,14 @@ class PackagedJvmIT {
     }
   }
 
-  /** Returns the hot methods that C2 (tier 4) has not yet compiled on the first machine. */
+  /** Returns the hot packages that have no code from C2 (tier 4) yet on the first machine. */
   private List<String> notOptimized(Workspace place) throws Exception {
     String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
     String pid = Long.toString(servers.getFirst().pid());
     // Each line has a number, the tier, a state and the method.
     String code = place.run(new ProcessBuilder(jcmd, pid, "Compiler.codelist"));
-    return HOT_METHODS.stream()
-        .filter(method -> !code.contains(" 4 0 network.wcn." + method + "("))
+    return HOT_PACKAGES.stream()
+        .filter(name -> !code.contains(" 4 0 network.wcn." + name + "."))
         .toList();
   }
 }
