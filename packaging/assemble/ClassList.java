@@ -72,7 +72,8 @@ static final Pattern NOT_IN_SERVER =
  * Java cannot archive its table of them once that exceeds 256 KiB.
  */
 static boolean isResolvedEarly(String name) {
-  return !name.matches("network/wcn/(gateway/(lua|copy)|app/(oracle|rewards))/.*");
+  return !name.matches(
+      "network/wcn/(gateway/(lua|copy)|app/(oracle|rewards)|devnet|domain/(incentive|open|audit))/.*");
 }
 
 /** Returns the jars of a class path, and those that their manifests name. */
