@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
@@ -23,18 +24,21 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
-import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.paxos.Acceptor;
 import network.wcn.domain.replication.paxos.DecisionLog;
 import network.wcn.domain.replication.paxos.KeyDecision;
 import network.wcn.domain.replication.paxos.KeyLog;
 import network.wcn.domain.replication.paxos.KeyReads;
+import network.wcn.domain.replication.paxos.KeyStep;
+import network.wcn.domain.replication.paxos.LocalKeySteps;
+import network.wcn.domain.replication.paxos.MapPurge;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -61,6 +65,11 @@ final class InMemoryStore {
         CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, maxTtl, nowUnixSeconds);
     if (refusal.isPresent()) {
       return StorageResponse.of(refusal.get());
+    }
+    if (operation instanceof Operation.ListKeys) {
+      List.copyOf(keyLogs.keySet()).forEach(key -> purge(key, nowUnixMillis));
+    } else {
+      purge(new MapKey(operation.namespace(), operation.key()), nowUnixMillis);
     }
     return switch (operation) {
       case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowUnixMillis);
@@ -117,30 +126,48 @@ final class InMemoryStore {
             nowUnixMillis);
     return response instanceof StorageResponse.Succeeded(var unused, var metadata)
             && metadata.orElseThrow() instanceof ReplicaMetadata.OfKey ofKey
-        ? StorageResponse.of(new Answer.Snapshot(ofKey.view().snapshot(second).at(nowUnixMillis)))
+        ? StorageResponse.of(new Answer.Snapshot(ofKey.view().snapshotAt(nowUnixMillis)))
         : response;
   }
 
-  /** Runs any map sweep immediately, so that no other code has to apply range writes. */
   private StorageResponse updateKey(Operation.UpdateKey update, long nowUnixMillis) {
-    MapKey key = update.selection().key();
-    KeyDecision.Proposal chosen =
-        KeyDecision.alone(update, keyLogs.getOrDefault(key, KeyLog.EMPTY), reader, nowUnixMillis);
-    keyLogs.put(key, chosen.log().withoutWrites());
-    chosen.log().writes().forEach(this::merge);
-    chosen
-        .log()
-        .writes()
-        .forEach((place, write) -> MapSweep.neededFor(place, write).ifPresent(this::sweep));
-    return chosen.response();
+    long viewUnixMillis = KeyDecision.viewUnixMillis(update, nowUnixMillis / 1_000);
+    return run(
+        KeyDecision.selectionFor(update),
+        viewUnixMillis,
+        (log, view) ->
+            new KeyDecision(
+                update, log, view, viewUnixMillis, nowUnixMillis, /* hasHeaderTtls= */ true));
   }
 
-  private void sweep(MapSweep first) {
-    for (Optional<MapSweep> next = Optional.of(first); next.isPresent(); ) {
-      MapSweep.Page page = next.get().nextPage(reader);
-      page.writes().forEach(this::merge);
-      next = page.next();
+  /** Runs before a map is used, so that no other code meets a field that its header hides. */
+  private void purge(MapKey key, long nowUnixMillis) {
+    if (keyLogs.containsKey(key)) {
+      var unused =
+          run(
+              KeySelection.of(key),
+              nowUnixMillis,
+              (log, view) -> new MapPurge(key, log, view, nowUnixMillis));
     }
+  }
+
+  private StorageResponse run(
+      KeySelection selection, long viewUnixMillis, BiFunction<KeyLog, KeyView, KeyStep> stepOn) {
+    LocalKeySteps steps = new LocalKeySteps(reader, viewUnixMillis, Integer.MAX_VALUE);
+    Optional<StorageResponse> response = Optional.empty();
+    while (response.isEmpty()) {
+      KeyLog log = keyLogs.getOrDefault(selection.key(), KeyLog.EMPTY);
+      KeyStep.Proposal chosen =
+          steps
+              .decide(selection, unused -> true, view -> stepOn.apply(log, view))
+              .orElseGet(() ->
+                  new KeyStep.Proposal(
+                      log, StorageResponse.of(Refusal.Kind.KEY_TOO_LARGE.refusal())));
+      keyLogs.put(selection.key(), chosen.log().withoutWrites());
+      chosen.log().writes().forEach(this::merge);
+      response = chosen.response();
+    }
+    return response.get();
   }
 
   private NavigableMap<RecordKey, StoredRecord> inOrder() {

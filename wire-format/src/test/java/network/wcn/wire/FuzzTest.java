@@ -389,6 +389,12 @@ class FuzzTest {
         again(TimeCodec::decodeMaxTtl, max -> TimeCodec.encode(OptionalLong.empty(), max)),
         List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.UNLIMITED)));
     add(
+        "TimeCodec.decodeHasHeaderTtls",
+        again(
+            TimeCodec::decodeHasHeaderTtls,
+            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
+    add(
         "TimeCodec.decodeHasAtomicKeys",
         again(
             TimeCodec::decodeHasAtomicKeys,

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.node.service.LocalNetwork;
@@ -12,10 +13,14 @@ import network.wcn.client.ClientClocks;
 import network.wcn.client.Records;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.clientapp.ClientApp;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.harness.Waiting;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.onchain.ReleaseSettings;
@@ -55,6 +60,22 @@ final class ClockedNetwork implements AutoCloseable {
         new GatewayServer(
             settings, app, () -> Instant.EPOCH.plus(clock.unixMicros(), ChronoUnit.MICROS));
     redis = new RespClient(gateway.listen().port());
+  }
+
+  /** Finalizes a release, and waits until all nodes know. */
+  void finalizeRelease(Release release) {
+    ContractView view = servers.view().contract();
+    servers.call(
+        view.owner(),
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(view.settings(), NetworkReleases.NONE.finalizing(release))));
+    Waiting.await()
+        .until(
+            () -> (long) sumOf("wcn_node_finalized_release") == (long) REPLICAS * release.number());
+  }
+
+  double sumOf(String metric) {
+    return IntStream.range(0, REPLICAS).mapToDouble(slot -> servers.metric(slot, metric)).sum();
   }
 
   @Override

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 /**
  * Draws requests to which the gateway and Valkey give the same replies. It avoids what the table of
- * commands names as different: {@code SET} replaces no hash, and a hash has a lifetime as a whole
- * or in its fields. {@link Replies} says how times are written.
+ * commands names as different: {@code SET} replaces no hash. Without atomic keys, a hash has a TTL
+ * as a whole or in its fields. {@link Replies} says how times are written.
  */
 final class RandomCommands {
   private final SplittableRandom random;
@@ -58,6 +58,43 @@ final class RandomCommands {
       }
     }
     return requests;
+  }
+
+  /** Returns requests that mix the TTLs of hashes and their fields, at sizes around each limit. */
+  List<String> drawWithFieldTtls(int count) {
+    List<String> requests = new ArrayList<>();
+    while (requests.size() < count) {
+      String key = "k" + random.nextInt(16);
+      int choice = random.nextInt(4_000);
+      if (choice < 5) {
+        requests.add("HSET " + key + " " + AtomicKeysTest.fields(choice == 0 ? 1_100 : 130));
+      } else if (choice < 800) {
+        requests.add("MULTI");
+        // The times inside the reply to EXEC cannot be compared.
+        Stream.generate(() -> withFieldTtls(key))
+            .filter(request -> !request.matches("H?P?(TTL|EXPIRETIME) .*"))
+            .limit(2 + random.nextInt(8))
+            .forEach(requests::add);
+        requests.add("EXEC");
+      } else {
+        requests.add(choice < 900 ? "HLEN " + key : withFieldTtls(key));
+      }
+    }
+    return requests;
+  }
+
+  private String withFieldTtls(String key) {
+    String name = any("a", "f0", "f129", "f1099");
+    String named = " FIELDS 1 " + name;
+    return any(
+        any("DEL " + key, "PERSIST " + key, "PERSIST " + key, "HDEL " + key + " " + name),
+        any(expiry(key, true), "EXPIRE " + key + " " + seconds() + any(" NX", " XX")),
+        any("HSET ", "HINCRBY ") + key + " " + name + " 1",
+        "HSETEX " + key + " " + any("KEEPTTL", lifetimeOption()) + named + " 2",
+        "H" + expiry(key, false) + any("", " NX", " XX") + named,
+        any("HPERSIST " + key, "HGETEX " + key + " " + lifetimeOption()) + named,
+        "H" + lifetimeQuery() + " " + key + " FIELDS 4 a f0 f129 f1099",
+        lifetimeQuery() + " " + key);
   }
 
   private String ofWholeKey() {

@@ -15,6 +15,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.db.backup.BackupManifest;
@@ -61,11 +62,11 @@ class ReleasedKeysIT {
   /** The TTLs of one hour have ended, so that a lost range write shows. */
   @BeforeParameterizedClassInvocation
   static void start(String engine, @TempDir Path directory) throws IOException {
-    network = open(engine, directory, Duration.ofHours(2));
+    network = open(engine, directory, Duration.ofHours(2), "0.7.0");
   }
 
   /** Starts a network whose clock begins {@code age} after that of the fixtures. */
-  private static ClockedNetwork open(String engine, Path directory, Duration age)
+  private static ClockedNetwork open(String engine, Path directory, Duration age, String finalized)
       throws IOException {
     unpack(FIXTURES.resolve(engine + ".zip"), directory);
     BackupManifest _ =
@@ -78,7 +79,7 @@ class ReleasedKeysIT {
     long startNanos = System.nanoTime();
     WallClock clock = () -> startMicros + (System.nanoTime() - startNanos) / 1_000;
     return new ClockedNetwork(
-        directory, engine, clock, NetworkReleases.NONE.finalizing(new Release(0, 7, 0)));
+        directory, engine, clock, NetworkReleases.NONE.finalizing(Release.parse(finalized)));
   }
 
   /** Does what {@code wcn db adopt} does, because a copied directory would be rebuilt. */
@@ -128,7 +129,7 @@ class ReleasedKeysIT {
   @Test
   void aChosenUpdateIsCompletedAndAnUndecidedOneIsWholeOrAbsent(@TempDir Path directory)
       throws IOException {
-    try (ClockedNetwork soon = open(engine, directory, Duration.ofMinutes(5))) {
+    try (ClockedNetwork soon = open(engine, directory, Duration.ofMinutes(5), "0.7.0")) {
       assertThat(soon.redis.call("HMGET half-committed-update a b"))
           .isEqualTo("*[$partial $partial]");
       assertThat(soon.redis.call("HMGET uncommitted-update a b"))
@@ -227,5 +228,44 @@ class ReleasedKeysIT {
   void aFieldThatWasWrittenAfterADeleteIsTheOnlyOne(String key) {
     assertThat(replies("HGETALL " + key)).isEqualTo("*[$f1 $new]");
     assertThat(network.records.hcard(key)).isEqualTo(1);
+  }
+
+  @Test
+  void aRenewalAfterFinalizingMovesTheTtlIntoTheHeader(@TempDir Path directory) throws IOException {
+    long renewed = IN_TEN_DAYS + 7_001;
+    Map<String, Integer> sizes =
+        Map.of(
+            "noted",
+            2,
+            "small",
+            2,
+            "native",
+            1,
+            "swept-ttl",
+            LARGE,
+            "pending-ttl",
+            LARGE,
+            "pending-longer",
+            LARGE - 1,
+            "pending-persist",
+            LARGE,
+            "pending-refill",
+            1,
+            "pending-set",
+            LARGE);
+    try (ClockedNetwork upgraded = open(engine, directory, Duration.ofHours(2), "0.8.0")) {
+      sizes.forEach((key, size) -> {
+        assertThat(upgraded.redis.call("PEXPIREAT " + key + " " + renewed)).isEqualTo(":1");
+
+        assertThat(upgraded.records.hscan(Bytes.utf8(key), 1_000, Optional.empty()).entries())
+            .as(key)
+            .hasSize(size)
+            .map(entry -> entry.record().expiration().unixMillis())
+            .contains(renewed)
+            .isSubsetOf(renewed, IN_FIVE_DAYS);
+      });
+      assertThat(upgraded.redis.call("HPEXPIRETIME pending-ttl FIELDS 2 f0 f1"))
+          .isEqualTo("*[:%d :-1]", IN_FIVE_DAYS);
+    }
   }
 }

@@ -13,8 +13,11 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
+import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +116,22 @@ class ValkeyComparisonIT {
         compare(
             seed, new RandomCommands(seed).drawOnWholeKeys(COMMANDS), client, gateway.network::now);
       }
+    }
+  }
+
+  @Test
+  void theTtlsOfHashesAndFieldsDoTooOnRealServers(@TempDir Path directory) throws IOException {
+    try (ClockedNetwork network =
+        new ClockedNetwork(
+            directory,
+            "rocksdb",
+            WallClock.system(),
+            NetworkReleases.NONE.finalizing(new Release(0, 8, 0)))) {
+      compare(
+          firstSeed,
+          new RandomCommands(firstSeed).drawWithFieldTtls(10 * COMMANDS),
+          network.redis,
+          InstantSource.system());
     }
   }
 

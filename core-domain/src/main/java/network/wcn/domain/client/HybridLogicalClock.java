@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 
@@ -56,6 +57,13 @@ public final class HybridLogicalClock {
     while (!futureVersions.isEmpty() && futureVersions.firstEntry().getValue() < lastMicros) {
       futureVersions.pollFirstEntry();
     }
+    if (key instanceof RecordKey.Field field && !futureVersions.isEmpty()) {
+      // A delete of the whole map counts as a write of each field.
+      Long ofMap = futureVersions.get(hash(MapHeader.keyOf(field.map())));
+      if (ofMap != null) {
+        observe(key, new RecordVersion(ofMap), wallMicros);
+      }
+    }
     Long raisedMicros =
         futureVersions.isEmpty()
             ? null
@@ -88,6 +96,9 @@ public final class HybridLogicalClock {
     } else if (operation instanceof Operation.UpdateKey update
         && answer instanceof Answer.Decided decided) {
       update.selection().named().forEach(key -> observe(key, decided.version(), wallMicros));
+      if (update.change().header().isPresent()) {
+        observe(MapHeader.keyOf(update.selection().key()), decided.version(), wallMicros);
+      }
     } else if (operation instanceof Operation.ReadKey(var selection)
         && answer instanceof Answer.Snapshot(var snapshot)) {
       snapshot

@@ -9,12 +9,16 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -81,6 +85,9 @@ public final class DirectRights {
     OptionalInt slot = view.slotOf(direct.replica());
     if (slot.isEmpty() || !isReplicaOf(view, slot.getAsInt(), ShardId.of(operation.key()))) {
       return new Verdict.Refuse(DirectRefusal.NOT_A_REPLICA);
+    }
+    if (FormatSwitch.refusalOf(operation, view.releases()).isPresent()) {
+      return new Verdict.Refuse(DirectRefusal.SCOPE);
     }
     long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;
     return switch (operation) {
@@ -170,6 +177,13 @@ public final class DirectRights {
    * Returns whether the response to a served request must be checked with {@link #refusalOfAnswer}.
    */
   public static boolean mayRevealExpiredValue(StorageRequest request) {
+    return request.operation() instanceof Operation.MapRead
+        || (request.operation() instanceof Operation.RecordRead read
+            && read.recordKey() instanceof RecordKey.Field)
+        || asksForExpiredValue(request);
+  }
+
+  private static boolean asksForExpiredValue(StorageRequest request) {
     return request.operation() instanceof Operation.Get
         && metadataWantedBy(request)
             .filter(requested ->
@@ -181,10 +195,15 @@ public final class DirectRights {
   /** Returns why the client may not see the replica's {@code response}, or empty if it may. */
   public static Optional<DirectRefusal> refusalOfAnswer(
       StorageRequest request, StorageResponse response) {
+    ReplicaReply reply = new ReplicaReply.Answered(response);
+    if (MapState.of(reply.mapHeader()).ttl().isPresent()) {
+      // The answer may have fields of an expired map, and clients before 0.8.0 would not notice.
+      return Optional.of(DirectRefusal.SCOPE);
+    }
     boolean reveals =
-        mayRevealExpiredValue(request)
-            && response instanceof StorageResponse.Succeeded(var unused, var metadata)
-            && metadata.orElse(null) instanceof ReplicaMetadata.OfRecord record
+        asksForExpiredValue(request)
+            && reply.withoutMapHeader().metadata().orElse(null)
+                instanceof ReplicaMetadata.OfRecord record
             && record.hiddenPayload().isPresent();
     return reveals ? Optional.of(DirectRefusal.EXPIRED_VALUE) : Optional.empty();
   }

@@ -49,4 +49,9 @@ public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> 
     }
     return new DraftRun(draft, outcomes, Optional.empty());
   }
+
+  /** Returns whether the expiry of fields may be what made this run's update conflict. */
+  public boolean hasExpiringFields() {
+    return draft.reads.isFirstFieldExpiring();
+  }
 }

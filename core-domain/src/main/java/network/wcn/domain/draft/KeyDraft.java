@@ -10,6 +10,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordKey;
@@ -70,7 +71,10 @@ public final class KeyDraft {
 
   /** Returns the single record with this key, which is not part of the map. */
   public RecordDraft single() {
-    return new RecordDraft(this, new RecordKey.Single(reads.key().namespace(), reads.key().key()));
+    return new RecordDraft(
+        this,
+        new RecordKey.Single(reads.key().namespace(), reads.key().key()),
+        /* hasOwnTtl= */ false);
   }
 
   public MapDraft map() {
@@ -188,24 +192,36 @@ public final class KeyDraft {
     }
     Optional<KeyChange.HeaderEdit> header = map.headerEdit();
     KeyChange change = new KeyChange(edits, header);
-    boolean isPredictable =
-        header.isEmpty()
-            || (!header.get().clearsFields()
-                && header.get().replacedExpiration().isEmpty()
-                && reads.header().rangeVersion().isNone());
-    MapHeader next =
-        header
-            .map(edit ->
-                edit.isSet() || edit.expiration().isExplicit()
-                    ? new MapHeader(edit.isSet(), edit.expiration())
-                    : MapHeader.NONE)
-            .orElseGet(reads::header);
     return new Result(
         condition,
         change,
-        isPredictable
-            ? Optional.of(reads.after(condition.selection(), change, next))
-            : Optional.empty(),
+        header
+            .map(this::headerAfter)
+            .orElseGet(() -> Optional.of(reads.header()))
+            .map(next ->
+                reads.after(
+                    single().current(),
+                    this::fieldAfter,
+                    next,
+                    header.filter(KeyChange.HeaderEdit::clearsFields).isPresent())),
         reads.hasLegacyTtl() && (!fieldEdits.isEmpty() || header.isPresent()));
+  }
+
+  private Optional<LiveRecord> fieldAfter(Bytes name) {
+    return RecordDraft.edited(
+        map.underRangeWrites(reads.peek(name)), Optional.ofNullable(fieldEdits.get(name)));
+  }
+
+  /** Predicts the header, except after a range write of format 1, whose versions are unknown. */
+  private Optional<MapHeader> headerAfter(KeyChange.HeaderEdit edit) {
+    boolean changesTtl = edit.replacedExpiration().isPresent();
+    boolean isRangeWrite = changesTtl || edit.clearsFields();
+    return (isRangeWrite ? !map.usesHeaderTtl() : reads.header().hasRangeWrites())
+        ? Optional.empty()
+        : Optional.of(
+            MapHeader.forClients(
+                edit.isSet(),
+                edit.expiration(),
+                changesTtl && !edit.expiration().equals(Expiration.NEVER)));
   }
 }

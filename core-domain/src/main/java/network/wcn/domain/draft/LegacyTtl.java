@@ -21,8 +21,7 @@ import network.wcn.domain.record.RecordKey;
  * keys. The first update of such a map moves the TTL into its header.
  *
  * @param ofMap {@link Expiration#NEVER} if there is no note
- * @param ofFields the fields that got a TTL of their own from 0.5.0, which stored only whole
- *     seconds. Later releases mark such fields by an expiration with a millisecond
+ * @param ofFields the fields that got a TTL of their own. Release 0.5.0 stored only whole seconds
  */
 public record LegacyTtl(Expiration ofMap, Map<Bytes, Expiration> ofFields) {
   public static final LegacyTtl NONE = new LegacyTtl(Expiration.NEVER, Map.of());
@@ -51,12 +50,23 @@ public record LegacyTtl(Expiration ofMap, Map<Bytes, Expiration> ofFields) {
   public static LegacyTtl of(List<Answer> answers) {
     Map<Bytes, Expiration> fieldExpirations = new LinkedHashMap<>();
     for (MapEntry mark : ((Answer.Page) answers.getLast()).page().entries()) {
-      if (!mark.record().expiration().isExact()) {
-        fieldExpirations.put(mark.field(), mark.record().expiration());
-      }
+      fieldExpirations.put(mark.field(), mark.record().expiration());
     }
     Optional<LiveRecord> note = ((Answer.Found) answers.getFirst()).record();
     return new LegacyTtl(
         note.map(LiveRecord::expiration).orElse(Expiration.NEVER), fieldExpirations);
+  }
+
+  /** Returns the first field that these notes were written for, unless some field has no TTL. */
+  Optional<Bytes> witnessAmong(List<MapEntry> fields) {
+    if (fields.stream().anyMatch(entry -> entry.record().expiration().equals(Expiration.NEVER))) {
+      return Optional.empty();
+    }
+    return fields.stream()
+        .filter(entry ->
+            entry.record().expiration().equals(ofMap)
+                || entry.record().expiration().equals(ofFields.get(entry.field())))
+        .map(MapEntry::field)
+        .findFirst();
   }
 }

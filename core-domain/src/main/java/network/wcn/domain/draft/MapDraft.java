@@ -2,9 +2,9 @@ package network.wcn.domain.draft;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -17,14 +17,16 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordVersion;
 
 /**
  * The map of a {@link KeyDraft}. As a Redis hash does, it exists while it has a field, and loses
  * its TTL with the last one.
  *
- * <p>Deleting a small map, or changing its TTL, edits each field. For a larger map, a single
- * <em>range write</em> in the {@link MapHeader} applies to all fields.
+ * <p>Deleting the map, or changing its TTL, is one <em>range write</em> in its {@link MapHeader}.
+ * Until the network has finalized release 0.8.0, the fields of a small map are edited one by one
+ * instead.
  */
 public final class MapDraft {
   /**
@@ -41,6 +43,19 @@ public final class MapDraft {
       Expiration storedExpiration,
       boolean isCleared,
       boolean hasRangeExpiration) {
+    HeaderState(boolean isSet, Expiration stored, boolean isCleared) {
+      this(isSet, stored, stored, isCleared, /* hasRangeExpiration= */ false);
+    }
+
+    HeaderState emptied(boolean clears) {
+      return new HeaderState(
+          /* isSet= */ false,
+          Expiration.NEVER,
+          storedExpiration,
+          clears,
+          /* hasRangeExpiration= */ false);
+    }
+
     HeaderState with(boolean nextIsSet, Expiration next) {
       return new HeaderState(nextIsSet, next, storedExpiration, isCleared, hasRangeExpiration);
     }
@@ -54,9 +69,15 @@ public final class MapDraft {
 
   private boolean isChanged;
 
+  /** The fields whose latest edit has an expiration that the map's TTL is to cap. */
+  private final Set<Bytes> cappedFields = new HashSet<>(0);
+
+  private final NoteConversion notes;
+
   MapDraft(KeyDraft draft) {
     this.draft = draft;
     this.reads = draft.reads;
+    this.notes = new NoteConversion(draft);
   }
 
   /** Returns an action that restores the current state of the header. */
@@ -70,7 +91,21 @@ public final class MapDraft {
   }
 
   public RecordDraft field(Bytes name) {
-    return new RecordDraft(draft, reads.key().field(name));
+    return new RecordDraft(draft, reads.key().field(name), /* hasOwnTtl= */ false);
+  }
+
+  /**
+   * Returns a field whose TTL is independent of the map's, as in Redis. Its expiration may be later
+   * than the map's, and is {@link Expiration#NEVER} if it only follows the map. Until the network
+   * has finalized release 0.8.0, the map's TTL still replaces one that is at least as long.
+   */
+  public RecordDraft fieldWithOwnTtl(Bytes name) {
+    return new RecordDraft(draft, reads.key().field(name), /* hasOwnTtl= */ true);
+  }
+
+  /** Returns whether a change of the map's TTL is stored in its header alone. */
+  boolean usesHeaderTtl() {
+    return draft.limits.hasHeaderTtls() || reads.header().hasHeaderTtl();
   }
 
   public RecordDraft field(String name) {
@@ -84,14 +119,22 @@ public final class MapDraft {
 
   /** Returns a stored field after this draft's range writes. */
   Optional<LiveRecord> stored(Bytes name) {
-    Optional<LiveRecord> stored = reads.field(name).filter(unused -> !isCleared());
+    return underRangeWrites(reads.field(name));
+  }
+
+  Optional<LiveRecord> underRangeWrites(Optional<LiveRecord> loaded) {
+    Optional<LiveRecord> stored = loaded.filter(unused -> !isCleared());
     return headerState
         .filter(HeaderState::hasRangeExpiration)
         .flatMap(state ->
             stored
                 .filter(field ->
-                    followsMapTtl(field.expiration(), state.storedExpiration, state.expiration))
-                .map(field -> new LiveRecord(field.value(), state.expiration, RecordVersion.NONE)))
+                    followsMapTtl(
+                        field.expiration(),
+                        reads.header().hasHeaderTtl() ? Expiration.NEVER : state.storedExpiration,
+                        state.expiration))
+                .map(field ->
+                    new LiveRecord(field.value(), inheritedExpiration(), RecordVersion.NONE)))
         .or(() -> stored);
   }
 
@@ -108,18 +151,30 @@ public final class MapDraft {
         : fieldExpiration;
   }
 
+  /** Returns a field's expiration, or {@link Expiration#NEVER} if it follows the map's TTL. */
+  Expiration ownExpiration(Expiration fieldExpiration) {
+    return fieldExpiration.isExact() && !hasCopiedTtl()
+        ? fieldExpiration
+        : MapTtl.ownExpiration(withMapMillisecond(fieldExpiration), expiration());
+  }
+
+  /** Returns whether the fields that follow the map's TTL may have an exact copy of it. */
+  private boolean hasCopiedTtl() {
+    return !usesHeaderTtl() || !(reads.header().hasHeaderTtl() || headerState().hasRangeExpiration);
+  }
+
   private boolean isCleared() {
     return headerState.filter(HeaderState::isCleared).isPresent();
   }
 
   /**
-   * Returns whether a field takes the map's new expiration. A field keeps its expiration only if
-   * that was set individually, to the millisecond, and is not later than the new one.
+   * Returns whether a field takes the map's new expiration. A field keeps its own only if that was
+   * set individually, to the millisecond.
    */
-  private static boolean followsMapTtl(Expiration fieldExpiration, Expiration from, Expiration to) {
+  private boolean followsMapTtl(Expiration fieldExpiration, Expiration copied, Expiration to) {
     return !fieldExpiration.isExact()
-        || fieldExpiration.unixMillis() == from.unixMillis()
-        || fieldExpiration.isLaterThan(to);
+        || fieldExpiration.unixMillis() == copied.unixMillis()
+        || (!usesHeaderTtl() && fieldExpiration.isLaterThan(to));
   }
 
   /** Returns whether the map has a field. */
@@ -131,7 +186,7 @@ public final class MapDraft {
 
   private boolean hasUneditedField() {
     Predicate<Bytes> isUnedited = name -> !draft.fieldEdits().containsKey(name);
-    if (reads.hasNamedField(isUnedited)) {
+    if (reads.hasNamedField(isUnedited) || reads.hasFieldThatOutlivesFirst(isUnedited)) {
       return true;
     }
     // The first live field usually decides this, however many fields were deleted.
@@ -207,61 +262,31 @@ public final class MapDraft {
       MapHeader stored = reads.header();
       boolean hasExpired = stored.hasExpired(draft.nowUnixMillis());
       boolean hasTypeOrTtl = stored.isSet() || stored.expiration().isExplicit();
-      if (hasTypeOrTtl && !hasExpired && exists()) {
+      if (!hasTypeOrTtl) {
+        Expiration legacy =
+            stored.rangeVersion().isNone() ? notes.mapExpiration() : Expiration.NEVER;
+        headerState =
+            Optional.of(new HeaderState(/* isSet= */ false, legacy, /* isCleared= */ false));
+      } else if (!hasExpired && exists()) {
         headerState =
             Optional.of(
-                new HeaderState(
-                    stored.isSet(),
-                    stored.expiration(),
-                    stored.expiration(),
-                    /* isCleared= */ false,
-                    /* hasRangeExpiration= */ false));
-      } else if (hasTypeOrTtl) {
-        // A large map's fields expire up to a second after the map. Delete them, so that they do
-        // not reappear if the key is created again.
-        boolean isCleared = stored.ttlChange().isPresent() && !exists();
-        headerState =
-            Optional.of(
-                new HeaderState(
-                    /* isSet= */ false,
-                    Expiration.NEVER,
-                    Expiration.NEVER,
-                    isCleared,
-                    /* hasRangeExpiration= */ false));
+                new HeaderState(stored.isSet(), stored.expiration(), /* isCleared= */ false));
       } else {
-        Expiration legacy = stored.rangeVersion().isNone() ? legacyExpiration() : Expiration.NEVER;
         headerState =
             Optional.of(
                 new HeaderState(
-                    /* isSet= */ false,
-                    legacy,
-                    legacy,
-                    /* isCleared= */ false,
-                    /* hasRangeExpiration= */ false));
+                    /* isSet= */ false, Expiration.NEVER, hasStoredTtlChange() && !exists()));
       }
     }
     return headerState.orElseThrow();
   }
 
   /**
-   * Returns the map's {@link LegacyTtl}, or {@link Expiration#NEVER} if it has none. No field
-   * outlives that TTL, so a single field without a TTL rules it out.
+   * Returns whether the header has a TTL change of format 1. Its fields expire up to a second after
+   * the map, and are deleted with it, so that they do not reappear if the key is created again.
    */
-  private Expiration legacyExpiration() {
-    Optional<Expiration> fieldExpiration = reads.peekExpiration();
-    if (fieldExpiration
-        .map(expiration -> !expiration.isExplicit())
-        .orElseGet(reads::isKnownEmpty)) {
-      return Expiration.NEVER;
-    }
-    LegacyTtl legacyTtls = reads.legacyTtl();
-    boolean applies =
-        legacyTtls.ofMap().isExplicit()
-            && legacyTtls.ofMap().unixMillis() > draft.nowUnixMillis()
-            && exists()
-            && reads.peekExpiration().stream()
-                .allMatch(expiration -> expiration.compareTo(legacyTtls.ofMap()) <= 0);
-    return applies ? legacyTtls.ofMap() : Expiration.NEVER;
+  private boolean hasStoredTtlChange() {
+    return reads.header().ttlChange().isPresent() && !reads.header().hasHeaderTtl();
   }
 
   /**
@@ -270,15 +295,36 @@ public final class MapDraft {
    */
   void beforeChange() {
     HeaderState unused = headerState();
+    if (!isChanged) {
+      notes.takeOver();
+    }
     isChanged = true;
   }
 
-  /** Prepares the write of a field, and returns {@code wanted} capped at the map's TTL. */
-  Expiration prepareFieldWrite(Expiration wanted) {
+  /**
+   * Prepares the write of a field, and returns the expiration to write.
+   *
+   * @param isOwnTtl whether to keep an exact expiration that is not before the map's, if possible
+   */
+  Expiration prepareFieldWrite(Bytes name, Expiration wanted, boolean isOwnTtl) {
     beforeChange();
+    if (wanted.isExact() && !isOwnTtl) {
+      cappedFields.add(name);
+    } else {
+      cappedFields.remove(name);
+    }
     HeaderState state = headerState();
     if (state.expiration.isExplicit()) {
-      return state.expiration.isLaterThan(wanted) ? wanted : inheritedExpiration();
+      if (state.expiration.isLaterThan(wanted)) {
+        return wanted;
+      }
+      if (!(isOwnTtl && wanted.isExact() && usesHeaderTtl())) {
+        return inheritedExpiration();
+      }
+      if (hasCopiedTtl()) {
+        expire(state.expiration);
+      }
+      return wanted;
     }
     if (state.isSet && wanted.compareTo(state.expiration) > 0) {
       headerState =
@@ -308,12 +354,8 @@ public final class MapDraft {
     if ((state.isSet || state.expiration.isExplicit()) && !exists()) {
       headerState =
           Optional.of(
-              new HeaderState(
-                  /* isSet= */ false,
-                  Expiration.NEVER,
-                  state.storedExpiration,
-                  state.isCleared || hasRangeTtl(),
-                  /* hasRangeExpiration= */ false));
+              state.emptied(
+                  state.isCleared || (usesHeaderTtl() ? hasStoredTtlChange() : hasRangeTtl())));
     }
   }
 
@@ -324,7 +366,8 @@ public final class MapDraft {
 
   /**
    * Changes the TTL of the whole map, if it exists. That also applies to fields that atomic updates
-   * add later. Only fields that were given an earlier, exact expiration keep their own.
+   * add later. Only fields that were given an exact expiration keep their own, and none outlives
+   * the map.
    *
    * @param expiration one that is not {@linkplain Expiration#isExplicit explicit} removes the TTL
    */
@@ -339,39 +382,35 @@ public final class MapDraft {
     beforeChange();
     HeaderState old = headerState();
     boolean usesRange =
-        !old.isCleared && (hasRangeTtl() || reads.peekHasMoreThan(draft.limits.rewrittenFields()));
-    keepLegacyFieldTtls();
+        usesHeaderTtl()
+            || (!old.isCleared
+                && (hasRangeTtl() || reads.peekHasMoreThan(draft.limits.rewrittenFields())));
+    if (!old.isCleared) {
+      notes.keepFieldTtls();
+    }
+    Expiration copied = hasCopiedTtl() ? old.expiration : Expiration.NEVER;
     List<Bytes> names =
         usesRange || old.isCleared ? List.copyOf(draft.fieldEdits().keySet()) : smallMapNames();
     List<Bytes> fieldsToUpdate =
         names.stream()
             .filter(name ->
                 field(name)
-                    .expiration()
-                    .filter(fieldExpiration ->
-                        followsMapTtl(fieldExpiration, old.expiration, expiration))
+                    .current()
+                    .map(LiveRecord::expiration)
+                    .filter(own ->
+                        followsMapTtl(own, copied, expiration)
+                            || (cappedFields.contains(name) && !expiration.isLaterThan(own)))
                     .isPresent())
             .toList();
     headerState =
         Optional.of(
-            new HeaderState(old.isSet, expiration, old.storedExpiration, old.isCleared, usesRange));
+            new HeaderState(
+                old.isSet,
+                draft.withinMaxTtl(expiration, Optional.of(old.expiration)),
+                old.storedExpiration,
+                old.isCleared,
+                usesRange));
     fieldsToUpdate.forEach(name -> field(name).expire(expiration));
-  }
-
-  /**
-   * Converts the fields' individual {@link LegacyTtl}s to expirations with a millisecond, which is
-   * how later releases recognize a field's own TTL.
-   */
-  private void keepLegacyFieldTtls() {
-    if (reads.header().rangeVersion().isNone() && reads.peekHasWholeSecondTtl()) {
-      Map<Bytes, Expiration> legacyFieldTtls = reads.legacyTtl().ofFields();
-      load(legacyFieldTtls.keySet());
-      legacyFieldTtls.forEach((name, fieldExpiration) -> {
-        if (field(name).expiration().filter(fieldExpiration::equals).isPresent()) {
-          field(name).expire(Expiration.ofUnixMillis(fieldExpiration.unixMillis()));
-        }
-      });
-    }
   }
 
   private List<Bytes> smallMapNames() {
@@ -385,7 +424,8 @@ public final class MapDraft {
   public void delete() {
     boolean usesRange =
         !isCleared()
-            && (reads.header().ttlChange().isPresent()
+            && (usesHeaderTtl()
+                || reads.header().ttlChange().isPresent()
                 || reads.peekHasMoreThan(draft.limits.rewrittenFields()));
     if (!exists()) {
       return;
@@ -402,14 +442,7 @@ public final class MapDraft {
         }
       }
     }
-    headerState =
-        Optional.of(
-            new HeaderState(
-                /* isSet= */ false,
-                Expiration.NEVER,
-                old.storedExpiration,
-                usesRange || old.isCleared,
-                /* hasRangeExpiration= */ false));
+    headerState = Optional.of(old.emptied(usesRange || old.isCleared));
   }
 
   /** Returns the edit of the header, if this draft has changed the map and the header with it. */
@@ -420,6 +453,7 @@ public final class MapDraft {
         .filter(state ->
             state.isCleared
                 || state.hasRangeExpiration
+                || notes.apply()
                 || state.isSet != stored.isSet()
                 || keptExpirationMillis(state.isSet, state.expiration)
                     != keptExpirationMillis(stored.isSet(), stored.expiration()))

@@ -2,6 +2,7 @@ package network.wcn.domain.draft;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,10 +11,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
@@ -32,6 +34,9 @@ import network.wcn.domain.record.MapKey;
  * record at index 0. <em>Leading</em> fields are the first live fields of the map.
  */
 final class ReadSet {
+  /** How long an update can take from its read to its decision. */
+  private static final long MAX_UPDATE_MILLIS = 10_000;
+
   private final LoadedKey loaded;
   private final KeySnapshot snapshot;
 
@@ -127,14 +132,50 @@ final class ReadSet {
   Optional<LiveRecord> field(Bytes name) {
     require(List.of(name));
     usedNameBytes += usedFields.add(name) ? name.size() + KeySelection.FIELD_OVERHEAD_BYTES : 0;
+    return peek(name);
+  }
+
+  /** Returns a loaded field. The condition does not cover it. */
+  Optional<LiveRecord> peek(Bytes name) {
     return loadedFields.getOrDefault(name, Optional.empty());
+  }
+
+  /** Returns the first {@code count} live fields. The condition does not cover them. */
+  List<MapEntry> peekLeading(int count) {
+    requireLeading(count);
+    return leadingEntries(count);
+  }
+
+  /** Returns whether the first field may expire before an update is decided. */
+  boolean isFirstFieldExpiring() {
+    return !snapshot.leading().isEmpty()
+        && snapshot.leading().getFirst().record().expiration().unixMillis()
+            < unixMillis() + MAX_UPDATE_MILLIS;
+  }
+
+  /**
+   * Returns whether a matching field lives longer than a first field that is about to expire, and
+   * adds the longest-lived to the condition. It shows that the map exists, without a conflict at
+   * each expiry.
+   */
+  boolean hasFieldThatOutlivesFirst(Predicate<Bytes> matches) {
+    if (!isFirstFieldExpiring()) {
+      return false;
+    }
+    ToLongFunction<MapEntry> millis = entry -> entry.record().expiration().unixMillis();
+    long firstMillis = millis.applyAsLong(snapshot.leading().getFirst());
+    return snapshot.leading().stream()
+        .filter(entry -> millis.applyAsLong(entry) > firstMillis && matches.test(entry.field()))
+        .max(Comparator.comparingLong(millis))
+        .flatMap(entry -> field(entry.field()))
+        .isPresent();
   }
 
   /** Returns whether a live field that was loaded by name matches, and adds it to the condition. */
   boolean hasNamedField(Predicate<Bytes> matches) {
     for (Collection<Bytes> names : List.of(usedFields, loaded.selection().fields())) {
       for (Bytes name : names) {
-        if (loadedFields.getOrDefault(name, Optional.empty()).isPresent() && matches.test(name)) {
+        if (peek(name).isPresent() && matches.test(name)) {
           return field(name).isPresent();
         }
       }
@@ -155,7 +196,7 @@ final class ReadSet {
 
   /** Returns whether a leading field has a TTL without a millisecond, as 0.5.0 stored them. */
   boolean peekHasWholeSecondTtl() {
-    return snapshot.leading().stream()
+    return peekLeading(Wanted.SMALL_MAP.leadingCount()).stream()
         .map(entry -> entry.record().expiration())
         .anyMatch(expiration -> expiration.isExplicit() && !expiration.isExact());
   }
@@ -224,7 +265,7 @@ final class ReadSet {
         new KeySelection(
             key(), List.copyOf(usedFields), usesValues, usedLeadingCount, /* probes= */ false);
     List<Optional<LiveRecord>> named = new ArrayList<>(List.of(single()));
-    usedFields.forEach(name -> named.add(loadedFields.getOrDefault(name, Optional.empty())));
+    usedFields.forEach(name -> named.add(peek(name)));
     List<MapEntry> leading = leadingEntries(usedLeadingCount);
     return KeyCondition.of(
         used,
@@ -232,22 +273,20 @@ final class ReadSet {
         usesVersions);
   }
 
-  /** Returns the key after {@code change}, as a guess for the next update. */
-  LoadedKey after(KeySelection used, KeyChange change, MapHeader header) {
-    boolean isWhole = isWholeMapKnown();
+  /** Returns the key after an update, as a guess for the next one. */
+  LoadedKey after(
+      Optional<LiveRecord> single,
+      Function<Bytes, Optional<LiveRecord>> fieldAfter,
+      MapHeader header,
+      boolean isCleared) {
+    boolean isWhole = isCleared || isWholeMapKnown();
     NavigableMap<Bytes, Optional<LiveRecord>> fields = new TreeMap<>(FieldOrder.INSTANCE);
     if (isWhole) {
-      fields.putAll(loadedFields);
+      loadedFields.keySet().forEach(name -> fields.put(name, fieldAfter.apply(name)));
     }
-    for (int i = 0; i < used.fields().size(); i++) {
-      Bytes name = used.fields().get(i);
-      fields.put(
-          name,
-          RecordDraft.edited(
-              loadedFields.getOrDefault(name, Optional.empty()), change.named().get(i + 1)));
-    }
+    usedFields.forEach(name -> fields.computeIfAbsent(name, fieldAfter));
     List<Optional<LiveRecord>> named = new ArrayList<>();
-    named.add(RecordDraft.edited(single(), change.named().getFirst()));
+    named.add(single);
     List<MapEntry> leading = new ArrayList<>();
     if (isWhole) {
       fields.forEach(

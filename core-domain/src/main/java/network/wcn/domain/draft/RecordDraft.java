@@ -15,7 +15,11 @@ public final class RecordDraft {
   private final KeyDraft draft;
   private final RecordKey key;
 
-  RecordDraft(KeyDraft draft, RecordKey key) {
+  /** See {@link MapDraft#fieldWithOwnTtl}. */
+  private final boolean hasOwnTtl;
+
+  RecordDraft(KeyDraft draft, RecordKey key, boolean hasOwnTtl) {
+    this.hasOwnTtl = hasOwnTtl;
     this.draft = draft;
     this.key = key;
   }
@@ -32,7 +36,7 @@ public final class RecordDraft {
     };
   }
 
-  private Optional<LiveRecord> current() {
+  Optional<LiveRecord> current() {
     Optional<LiveRecord> stored =
         key instanceof RecordKey.Field field
             ? draft.map().stored(field.field())
@@ -54,10 +58,11 @@ public final class RecordDraft {
 
   /** Returns when the record expires, or empty if it is absent or expired. */
   public Optional<Expiration> expiration() {
-    return current()
-        .map(LiveRecord::expiration)
-        .map(stored ->
-            key instanceof RecordKey.Field ? draft.map().withMapMillisecond(stored) : stored);
+    Optional<Expiration> stored = current().map(LiveRecord::expiration);
+    if (key instanceof RecordKey.Single) {
+      return stored;
+    }
+    return stored.map(hasOwnTtl ? draft.map()::ownExpiration : draft.map()::withMapMillisecond);
   }
 
   /** Returns the stored version, or 0 if this draft has changed the record. */
@@ -99,7 +104,9 @@ public final class RecordDraft {
     // The coordinator needs the stored version, so whatever is written is also read.
     boolean unused = exists();
     Expiration limited =
-        key instanceof RecordKey.Field ? draft.map().prepareFieldWrite(wanted) : wanted;
+        key instanceof RecordKey.Field field
+            ? draft.map().prepareFieldWrite(field.field(), wanted, hasOwnTtl)
+            : wanted;
     draft.edit(key, edit.apply(draft.withinMaxTtl(limited, expiration())));
   }
 

@@ -56,7 +56,7 @@ public record KeySnapshot(
     List<MapEntry> liveLeading = new ArrayList<>(leading);
     liveLeading.removeIf(
         entry -> !header.isFieldLive(entry.record().expiration(), laterUnixMillis));
-    boolean isHeaderGone = header.hasExpired(laterUnixMillis) && header.rangeVersion().isNone();
+    boolean isHeaderGone = header.hasExpired(laterUnixMillis) && !header.hasRangeWrites();
     return new KeySnapshot(
         laterUnixMillis,
         isHeaderGone ? MapHeader.NONE : header,

@@ -65,6 +65,10 @@ public record Refusal(Code code, Optional<String> message) {
     IN_KEY_SPACE(
         INVALID_PREFIX
             + "this namespace is in a registered key space, which needs a client of 0.7.0 or later with the cluster key"),
+    /** A gateway has used the TTL note of a hash in a network that stores TTLs in headers. */
+    TTL_NOTES_RETIRED(
+        INVALID_PREFIX
+            + "the network has finalized release 0.8.0, so hashes need a gateway of 0.7.0 or later"),
     /** Any other refusal. */
     OTHER("");
 

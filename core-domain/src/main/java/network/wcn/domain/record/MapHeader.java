@@ -10,21 +10,27 @@ import network.wcn.domain.identity.Namespace;
  * of all its fields. The header is stored as an ordinary record in the map's shard. A map that
  * needs none of these properties has no header.
  *
- * <p>That delete and that TTL change are called <em>range writes</em>. Each is equivalent to one
- * plain write to every field. Replicas apply them when they {@linkplain MapHeaderReader read} a
- * field, and later store the result in the field. Both steps are last-write-wins merges, so it does
- * not matter when or how often a replica applies a range write.
+ * <p>That delete and that TTL change are called <em>range writes</em>. Replicas apply them when
+ * they {@linkplain MapHeaderReader read} a field. Once release 0.8.0 is finalized, a {@link
+ * HeaderTtl} takes the place of the TTL change; see {@link MapState}.
  *
  * @param expiration the map's expiration; the map has a TTL if this is {@linkplain
  *     Expiration#isExplicit explicit}. For a set without a TTL, this is when its last member
  *     expires
  * @param clearedAt fields up to this version are deleted; {@link RecordVersion#NONE} for none
- * @see "docs/internals/atomic-keys.md#large-maps"
+ * @see "docs/internals/map-ttls.md"
  */
 public record MapHeader(
     boolean isSet, Expiration expiration, RecordVersion clearedAt, Optional<TtlChange> ttlChange) {
   /** Represents a map without a header. */
   public static final MapHeader NONE = new MapHeader(/* isSet= */ false, Expiration.NEVER);
+
+  /** A range write of this version changes no field. */
+  private static final RecordVersion BEFORE_ALL = new RecordVersion(1);
+
+  private static final Optional<TtlChange> HEADER_TTL_MARK =
+      Optional.of(
+          new TtlChange(BEFORE_ALL, Expiration.NEVER, RecordVersion.NONE, Expiration.NEVER));
 
   /** How long a range write is kept. Replicas normally store its result within a minute. */
   private static final long RANGE_WRITE_RETENTION_SECONDS = TimeToLive.MAX.toSeconds();
@@ -32,7 +38,7 @@ public record MapHeader(
   private static final byte FORMAT = 1;
   private static final int SET_FLAG = 1;
   private static final int TTL_CHANGE_FLAG = 2;
-  private static final int EXPIRATION_BYTES = Long.BYTES + Short.BYTES;
+  static final int EXPIRATION_BYTES = Long.BYTES + Short.BYTES;
   private static final int FIXED_BYTES = 2 + EXPIRATION_BYTES + Long.BYTES;
   private static final int TTL_CHANGE_BYTES = 2 * (EXPIRATION_BYTES + Long.BYTES);
 
@@ -43,8 +49,8 @@ public record MapHeader(
    *
    * @param target the fields' new expiration. It is marked as a default TTL, so that the next
    *     change recognizes these fields
-   * @param since the version of the first of the consecutive changes. Fields that had expired by
-   *     then stay expired
+   * @param since the time of the first of the consecutive changes. Fields that had expired by then
+   *     stay expired
    * @param original the map's expiration before that first change
    */
   public record TtlChange(
@@ -71,6 +77,24 @@ public record MapHeader(
     this(isSet, expiration, RecordVersion.NONE, Optional.empty());
   }
 
+  /**
+   * Returns a header for clients, with range writes that change nothing. They make a client of
+   * 0.7.0 ignore the notes of earlier releases and, with {@code hasHeaderTtl}, leave the fields'
+   * TTLs to the servers.
+   */
+  public static MapHeader forClients(boolean isSet, Expiration expiration, boolean hasHeaderTtl) {
+    return new MapHeader(
+        isSet,
+        isSet || hasHeaderTtl || expiration.isExplicit() ? expiration : Expiration.NEVER,
+        BEFORE_ALL,
+        hasHeaderTtl ? HEADER_TTL_MARK : Optional.empty());
+  }
+
+  /** Returns whether this header {@linkplain #forClients shows a client} a {@link HeaderTtl}. */
+  public boolean hasHeaderTtl() {
+    return ttlChange.equals(HEADER_TTL_MARK);
+  }
+
   /** Returns where the header of {@code map} is stored. */
   public static RecordKey keyOf(MapKey map) {
     return new RecordKey.Field(Namespace.OF_MAP_HEADERS, map.key(), map.namespace().toBytes());
@@ -92,7 +116,7 @@ public record MapHeader(
    * the results of its range writes may not be stored in the fields yet.
    */
   public static MapHeader of(Optional<StoredRecord> stored) {
-    return stored.flatMap(record -> decode(record.payload())).orElse(NONE);
+    return MapState.of(stored).header();
   }
 
   /** Returns whether the map has a TTL that has ended. */
@@ -106,7 +130,12 @@ public record MapHeader(
    */
   public boolean isFieldLive(Expiration fieldExpiration, long nowUnixMillis) {
     return fieldExpiration.unixMillis() > nowUnixMillis
-        && !(hasExpired(nowUnixMillis) && fieldExpiration.equals(expiration));
+        && !(hasExpired(nowUnixMillis) && (hasHeaderTtl() || fieldExpiration.equals(expiration)));
+  }
+
+  /** Returns whether a range write may change fields. */
+  public boolean hasRangeWrites() {
+    return rangeVersion().isAfter(BEFORE_ALL);
   }
 
   /** Returns the version of the latest range write, or {@link RecordVersion#NONE}. */
@@ -123,7 +152,7 @@ public record MapHeader(
    */
   public Optional<StoredRecord> writeFor(RecordHeader field) {
     if (!field.payloadVersion().isAfter(clearedAt)) {
-      return field.isLive(clearedAt.unixSeconds())
+      return field.kind() == PayloadKind.VALUE
           ? Optional.of(StoredRecord.tombstone(clearedAt))
           : Optional.empty();
     }
@@ -188,7 +217,7 @@ public record MapHeader(
     return Bytes.wrap(out.array());
   }
 
-  private static void writeExpiration(ByteBuffer out, Expiration expiration) {
+  static void writeExpiration(ByteBuffer out, Expiration expiration) {
     out.putLong(expiration.unixSeconds()).putShort((short) expiration.detail());
   }
 
@@ -214,7 +243,7 @@ public record MapHeader(
     return Optional.of(new MapHeader((flags & SET_FLAG) != 0, expiration, clearedAt, change));
   }
 
-  private static Expiration readExpiration(ByteBuffer in) {
+  static Expiration readExpiration(ByteBuffer in) {
     return new Expiration(in.getLong()).withDetail(in.getShort());
   }
 

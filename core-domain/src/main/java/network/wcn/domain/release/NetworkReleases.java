@@ -53,6 +53,11 @@ public record NetworkReleases(Optional<Release> finalized, Optional<Required> re
     return !canFinalize(new Release(0, 7, 0));
   }
 
+  /** Returns whether servers may store a map's TTL in its header alone. */
+  public boolean hasHeaderTtls() {
+    return !canFinalize(new Release(0, 8, 0));
+  }
+
   /** Returns whether every node refuses the namespaces of registered key spaces. */
   public boolean hasKeySpaces() {
     return !canFinalize(new Release(0, 7, 0));

@@ -3,13 +3,16 @@ package network.wcn.domain.replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.StoredRecord;
 
@@ -111,10 +114,50 @@ public record KeyView(
 
   /** Returns the records that are live at the view's second; see {@link KeySnapshot#at}. */
   public KeySnapshot snapshot(long unixSeconds) {
+    return snapshotAt(unixSeconds * 1_000);
+  }
+
+  /** Returns what a client sees at a time that is not before the view's. */
+  public KeySnapshot snapshotAt(long unixMillis) {
+    MapState stored = MapState.of(header);
+    MapState map = stored.at(unixMillis);
+    Predicate<LiveRecord> isLeft =
+        field -> !stored.hasExpiredField(field.version(), field.expiration(), unixMillis);
     List<Optional<LiveRecord>> live = new ArrayList<>(named.size());
-    named.forEach(stored -> live.add(stored.flatMap(record -> LiveRecord.of(record, unixSeconds))));
-    return new KeySnapshot(
-        unixSeconds * 1_000, MapHeader.of(header), live, leading, end == End.END_OF_MAP);
+    for (Optional<StoredRecord> record : named) {
+      boolean isUnderTtl = !live.isEmpty() && stored.ttl().isPresent();
+      live.add(
+          record.flatMap(each ->
+              isUnderTtl
+                  ? LiveRecord.of(map.header().appliedTo(each), unixMillis / 1_000)
+                      .filter(isLeft)
+                      .map(field -> shown(map, field))
+                  : LiveRecord.of(each, unixMillis / 1_000)));
+    }
+
+    List<MapEntry> entries = new ArrayList<>(leading.size());
+    for (MapEntry entry : leading) {
+      LiveRecord field = entry.record();
+      if (isLeft.test(field)) {
+        entries.add(new MapEntry(entry.field(), shown(map, field)));
+      }
+    }
+    // A header that has been deleted still rules out the TTL notes of earlier releases.
+    MapHeader shown =
+        header.isPresent() && map.equals(MapState.NONE)
+            ? MapHeader.forClients(/* isSet= */ false, Expiration.NEVER, /* hasHeaderTtl= */ false)
+            : map.forClients();
+    return new KeySnapshot(unixMillis, shown, live, entries, end == End.END_OF_MAP).at(unixMillis);
+  }
+
+  private static LiveRecord shown(MapState map, LiveRecord field) {
+    return map.ttl()
+        .map(ttl ->
+            new LiveRecord(
+                field.value(),
+                ttl.ownOrInherited(field.version(), field.expiration()),
+                field.version()))
+        .orElse(field);
   }
 
   /** Returns the approximate size of a response with this view, without its fixed overhead. */

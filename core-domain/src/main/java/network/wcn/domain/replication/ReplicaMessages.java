@@ -82,8 +82,16 @@ public final class ReplicaMessages {
           logMessage(accept, accept.log(), /* isChosen= */ false, keyspaceVersion);
       case ReplicaRequest.CommitKey commit ->
           logMessage(commit, commit.log(), /* isChosen= */ true, keyspaceVersion);
-      case ReplicaRequest.DecideKey(var update, long now) ->
-          message(update, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
+      case ReplicaRequest.DecideKey(var update, long now, boolean hasHeaderTtls) ->
+          message(
+              update,
+              keyspaceVersion,
+              new RequestTrailer.Read(hasHeaderTtls ? Detail.HEADERS : Detail.FULL, now));
+      case ReplicaRequest.ScanFields(var map, var filter, var after) ->
+          message(
+              new Operation.ReadKey(KeySelection.of(map)),
+              keyspaceVersion,
+              new RequestTrailer.FieldScan(filter, after));
     };
   }
 
@@ -133,7 +141,11 @@ public final class ReplicaMessages {
       case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.KeyBallot step ->
           Optional.of(paxosStep(selection, step));
       case Operation.UpdateKey update when trailer instanceof RequestTrailer.Read read ->
-          Optional.of(new ReplicaRequest.DecideKey(update, read.nowUnixSeconds()));
+          Optional.of(
+              new ReplicaRequest.DecideKey(
+                  update, read.nowUnixSeconds(), read.detail() == Detail.HEADERS));
+      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.FieldScan scan ->
+          Optional.of(new ReplicaRequest.ScanFields(selection.key(), scan.filter(), scan.after()));
       case Operation.Extension unused -> Optional.empty();
     };
   }

@@ -125,6 +125,26 @@ public sealed interface ReplicaMetadata {
   /** The promise for a record whose key has had an atomic update lately. */
   record BesideKeyLog(Vote vote, LogStatus keyLog) implements ReplicaMetadata {}
 
-  /** The metadata of a read to which the replica has applied the range writes in {@code header}. */
+  /** The metadata of a read of a map or a field, with the replica's copy of the map's header. */
   record UnderMapHeader(ReplicaMetadata ofRead, StoredRecord header) implements ReplicaMetadata {}
+
+  /** As {@link UnderMapHeader}, if the TTL in that header has passed by the replica's clock. */
+  record UnderExpiredMapHeader(UnderMapHeader read) implements ReplicaMetadata {}
+
+  /**
+   * The answer to {@link ReplicaRequest.ScanFields}.
+   *
+   * @param highest a version that no scanned field exceeds, even after an unfinished
+   *     compare-and-set
+   * @param hasMoreNames whether the filter selects more of the scanned fields than one update
+   *     rewrites
+   * @param resumeAfter where to continue; empty at the end of the map
+   */
+  record OfFields(
+      RecordVersion highest, List<Bytes> names, boolean hasMoreNames, Optional<Bytes> resumeAfter)
+      implements ReplicaMetadata {
+    public OfFields {
+      names = List.copyOf(names);
+    }
+  }
 }

@@ -19,22 +19,37 @@ public sealed interface ReplicaReply {
     return this instanceof Answered(StorageResponse.Refused(var refusal)) && refusal.kind() == kind;
   }
 
-  /** Returns the header whose range writes the replica has applied to its answer, if any. */
+  /** Returns the replica's copy of the header of the map that it has read, if it has one. */
   default Optional<StoredRecord> mapHeader() {
-    return this instanceof Answered(StorageResponse.Succeeded(var unused, var metadata))
-            && metadata.orElse(null)
-                instanceof ReplicaMetadata.UnderMapHeader(var unusedOfRead, var header)
-        ? Optional.of(header)
-        : Optional.empty();
+    return underMapHeader().map(ReplicaMetadata.UnderMapHeader::header);
+  }
+
+  /** Returns whether the TTL in the {@link #mapHeader} has passed by the replica's clock. */
+  default boolean hasMapExpired() {
+    return metadata().orElse(null) instanceof ReplicaMetadata.UnderExpiredMapHeader;
   }
 
   /** Returns this reply with only the metadata of the read itself. */
   default ReplicaReply withoutMapHeader() {
-    return this instanceof Answered(StorageResponse.Succeeded(var answer, var metadata))
-            && metadata.orElse(null)
-                instanceof ReplicaMetadata.UnderMapHeader(var readMetadata, var unused)
-        ? new Answered(new StorageResponse.Succeeded(answer, Optional.of(readMetadata)))
+    Optional<ReplicaMetadata> ofRead = underMapHeader().map(ReplicaMetadata.UnderMapHeader::ofRead);
+    return ofRead.isPresent() && this instanceof Answered(StorageResponse.Succeeded succeeded)
+        ? new Answered(new StorageResponse.Succeeded(succeeded.answer(), ofRead))
         : this;
+  }
+
+  private Optional<ReplicaMetadata.UnderMapHeader> underMapHeader() {
+    return switch (metadata().orElse(null)) {
+      case ReplicaMetadata.UnderMapHeader read -> Optional.of(read);
+      case ReplicaMetadata.UnderExpiredMapHeader(var read) -> Optional.of(read);
+      case null, default -> Optional.empty();
+    };
+  }
+
+  /** Returns the metadata of a successful answer. */
+  default Optional<ReplicaMetadata> metadata() {
+    return this instanceof Answered(StorageResponse.Succeeded succeeded)
+        ? succeeded.metadata()
+        : Optional.empty();
   }
 
   /** The replica answered, maybe with a refusal. */

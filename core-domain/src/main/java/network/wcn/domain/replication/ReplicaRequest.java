@@ -4,6 +4,7 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -110,6 +111,12 @@ public sealed interface ReplicaRequest {
    * Asks a key's only replica to run a whole atomic update.
    *
    * @param nowUnixSeconds the coordinator's time
+   * @param hasHeaderTtls whether the network has finalized map headers of format 2
    */
-  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds) implements ReplicaRequest {}
+  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds, boolean hasHeaderTtls)
+      implements ReplicaRequest {}
+
+  /** Asks which fields a change of the whole map has to rewrite, beginning after a field. */
+  record ScanFields(MapKey map, FieldFilter filter, Optional<Bytes> after)
+      implements ReplicaRequest {}
 }

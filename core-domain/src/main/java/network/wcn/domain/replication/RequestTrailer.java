@@ -2,6 +2,7 @@ package network.wcn.domain.replication;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -101,4 +102,7 @@ public sealed interface RequestTrailer {
       var unused = new Ballot(number, log); // Validates the arguments.
     }
   }
+
+  /** Asks for the names of a map's fields that {@code filter} selects, beginning after a field. */
+  record FieldScan(FieldFilter filter, Optional<Bytes> after) implements RequestTrailer {}
 }

@@ -4,12 +4,15 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -48,6 +51,24 @@ public final class StorageTally {
   public record Entry(RecordKey key, RecordHeader header, long sizeBytes) {
     public static Entry of(RecordKey key, StoredRecord record) {
       return new Entry(key, record.header(), (long) key.sizeBytes() + record.payload().size());
+    }
+
+    /**
+     * Returns the entry as it counts. The fields and the header of a deleted or expired map do not,
+     * although they stay until they are purged.
+     */
+    public static Entry of(
+        RecordKey key, StoredRecord record, Function<MapKey, MapState> maps, long nowUnixSeconds) {
+      if (MapHeader.mapOf(key).isPresent()) {
+        MapHeader header = MapState.of(Optional.of(record)).at(nowUnixSeconds * 1_000).header();
+        boolean isInUse = header.isSet() || header.expiration().isExplicit();
+        return of(key, isInUse ? record : StoredRecord.tombstone(record.header().version()));
+      }
+      return key instanceof RecordKey.Field field
+              && record.isLive(nowUnixSeconds)
+              && !key.namespace().equals(Namespace.OF_BALLOTS)
+          ? of(key, maps.apply(field.map()).at(nowUnixSeconds * 1_000).header().appliedTo(record))
+          : of(key, record);
     }
   }
 

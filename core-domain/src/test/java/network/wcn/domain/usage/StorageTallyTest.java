@@ -6,11 +6,17 @@ import static network.wcn.domain.usage.Examples.namespace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.HeaderTtl;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
@@ -57,5 +63,27 @@ class StorageTallyTest {
 
     assertEquals(10, tally.report(NOW).of(UsageReport.OTHER).records());
     assertEquals(1, tally.report(NOW).of(namespace(0)).records());
+  }
+
+  @Test
+  void anExpiredMapDoesNotCountWhileItAwaitsItsPurge() {
+    MapKey map = new MapKey(namespace(0), KEY);
+    Expiration ttl = new Expiration(NOW + 5);
+    MapState state =
+        new MapState(
+            new MapHeader(false, ttl),
+            Optional.of(new HeaderTtl(ttl, VERSION, false)),
+            MapState.Purge.DONE);
+    tally.advanceThrough(LAST);
+
+    for (long now : List.of(NOW, NOW + 5)) {
+      tally.add(
+          StorageTally.Entry.of(MapHeader.keyOf(map), state.toRecord(VERSION), _ -> state, now));
+      tally.add(
+          StorageTally.Entry.of(
+              map.field(KEY), StoredRecord.value(KEY, Expiration.NEVER, VERSION), _ -> state, now));
+
+      assertEquals(2, tally.report(NOW).of(namespace(0)).records());
+    }
   }
 }

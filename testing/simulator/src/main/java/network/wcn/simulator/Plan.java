@@ -71,7 +71,7 @@ public record Plan(
             : random.nextInt(3) > 0 ? Workload.PLAIN : Workload.COMPARE_AND_SET;
     Set<Hazard> hazards = EnumSet.noneOf(Hazard.class);
     for (Hazard hazard : Hazard.values()) {
-      boolean isCommon = hazard == Hazard.RANGE_WRITES || hazard == Hazard.SERVER_CLOCK_SKEW;
+      boolean isCommon = hazard == Hazard.SERVER_CLOCK_SKEW;
       if (random.nextInt(100) < (isCommon ? 50 : HAZARD_PERCENT)) {
         hazards.add(hazard);
       }

@@ -40,9 +40,6 @@ class KnownFailuresTest {
   static final List<Known> KNOWN =
       List.of(
           ofCommands(341, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
-          ofCommands(321, COMMANDS_MATCH_THE_MODEL, Hazard.WRONG_CLIENT_CLOCKS),
-          ofCommands(966, COMMANDS_MATCH_THE_MODEL, Hazard.SERVER_CLOCK_SKEW),
-          ofCommands(326, COMMANDS_MATCH_THE_MODEL, Hazard.LATE_GATEWAYS),
           ofPlain(270, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {

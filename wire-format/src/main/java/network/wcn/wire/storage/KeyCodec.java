@@ -15,12 +15,14 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -201,6 +203,58 @@ final class KeyCodec {
         in.option(KeyCodec::readView),
         boundedList(in, KeyCodec::readStatus),
         in.u64());
+  }
+
+  static void writeScan(PostcardWriter out, RequestTrailer.FieldScan scan) {
+    FieldFilter filter = scan.filter();
+    out.bytes(filter.header().encode());
+    out.u64(filter.deletedUpTo().micros());
+    out.u64(filter.extendedToSeconds());
+    out.u64(filter.nowUnixSeconds());
+    out.option(scan.after(), PostcardWriter::bytes);
+  }
+
+  static RequestTrailer.FieldScan readScan(PostcardReader in) {
+    return new RequestTrailer.FieldScan(
+        new FieldFilter(readMapHeader(in), RecordCodec.readVersion(in), in.u64(), in.u64()),
+        in.option(PostcardReader::bytes));
+  }
+
+  static void writeFields(PostcardWriter out, ReplicaMetadata.OfFields fields) {
+    out.u64(fields.highest().micros());
+    out.list(fields.names(), PostcardWriter::bytes);
+    out.bool(fields.hasMoreNames());
+    out.option(fields.resumeAfter(), PostcardWriter::bytes);
+  }
+
+  static ReplicaMetadata.OfFields readFields(PostcardReader in) {
+    return new ReplicaMetadata.OfFields(
+        RecordCodec.readVersion(in),
+        boundedList(in, PostcardReader::bytes),
+        in.bool(),
+        in.option(PostcardReader::bytes));
+  }
+
+  /** Writes the trailer with the map's header, if {@code metadata} has one. */
+  static void writeMapHeaderOf(PostcardWriter out, ReplicaMetadata metadata) {
+    if (metadata instanceof ReplicaMetadata.UnderMapHeader read) {
+      Trailer.MAP_HEADER.write(out, Optional.of(read.header()), KeyCodec::writeStored);
+    } else if (metadata instanceof ReplicaMetadata.UnderExpiredMapHeader(var read)) {
+      Trailer.MAP_HEADER.write(
+          out,
+          Optional.of(read.header()),
+          (to, header) -> {
+            writeStored(to, header);
+            ReplicaMetadataCodec.writeFlag(to, true);
+          });
+    }
+  }
+
+  static ReplicaMetadata readUnderMapHeader(PostcardReader in, ReplicaMetadata ofRead) {
+    var read = new ReplicaMetadata.UnderMapHeader(ofRead, readStored(in));
+    return ReplicaMetadataCodec.readFlag(in)
+        ? new ReplicaMetadata.UnderExpiredMapHeader(read)
+        : read;
   }
 
   static void writeStatus(PostcardWriter out, LogStatus status) {

@@ -32,7 +32,8 @@ final class ReplicaMetadataCodec {
   // Kinds 5 to 7 are the answers in ExtensionCodec, which use the same trailer.
   private static final int OF_KEY = 8;
   private static final int KEY_PROMISE = 9;
-  static final int BESIDE_KEY_LOG = 10;
+  private static final int BESIDE_KEY_LOG = 10;
+  static final int OF_FIELDS = 11;
 
   /** The replica has no such record. */
   private static final int ABSENT = 0;
@@ -98,6 +99,11 @@ final class ReplicaMetadataCodec {
         out.u64(clockUnixMillis);
       }
       case ReplicaMetadata.UnderMapHeader(var ofRead, var unused) -> write(out, ofRead, answer);
+      case ReplicaMetadata.UnderExpiredMapHeader(var read) -> write(out, read, answer);
+      case ReplicaMetadata.OfFields fields -> {
+        out.variant(OF_FIELDS);
+        KeyCodec.writeFields(out, fields);
+      }
       case ReplicaMetadata.Paused(var retained, long gcHorizonSeconds) -> {
         out.variant(PAUSED);
         out.u64(gcHorizonSeconds);
@@ -107,13 +113,13 @@ final class ReplicaMetadataCodec {
   }
 
   /** Writes the optional flag at the end of a trailer body. False is encoded by omitting it. */
-  private static void writeFlag(PostcardWriter out, boolean flag) {
+  static void writeFlag(PostcardWriter out, boolean flag) {
     if (flag) {
       out.bool(true);
     }
   }
 
-  private static boolean readFlag(PostcardReader in) {
+  static boolean readFlag(PostcardReader in) {
     return in.remaining() > 0 && in.u8() == 1;
   }
 
@@ -170,6 +176,7 @@ final class ReplicaMetadataCodec {
         yield new ReplicaMetadata.Paused(read(in, in.variant(PAUSED), answer), gcHorizonSeconds);
       }
       case VOTE -> readVote(in);
+      case OF_FIELDS -> KeyCodec.readFields(in);
       case KEY_PROMISE -> KeyCodec.readPromise(in, readVote(in));
       case BESIDE_KEY_LOG ->
           new ReplicaMetadata.BesideKeyLog(readVote(in), KeyCodec.readStatus(in));

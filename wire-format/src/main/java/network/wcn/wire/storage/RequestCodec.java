@@ -31,6 +31,9 @@ final class RequestCodec {
    */
   private static final int KEY_BALLOT = 4;
 
+  /** Follows an operation too, as {@link #KEY_BALLOT} does. */
+  private static final int FIELD_SCAN = 5;
+
   /** The index of a detail is its number on the wire. */
   private static final List<Detail> DETAILS = List.of(Detail.FULL, Detail.HEADERS, Detail.DIGEST);
 
@@ -127,6 +130,10 @@ final class RequestCodec {
         out.option(log, PostcardWriter::bytes);
         out.bool(isChosen);
       }
+      case RequestTrailer.FieldScan scan -> {
+        out.variant(FIELD_SCAN);
+        KeyCodec.writeScan(out, scan);
+      }
       case RequestTrailer.LongLifetime unused -> out.variant(LONG_LIFETIME);
       case RequestTrailer.Repair(var header) -> {
         out.variant(REPAIR);
@@ -146,7 +153,7 @@ final class RequestCodec {
         ? new StorageRequest(
             ExtensionCodec.readOperation(in, kind, key),
             plain.keyspaceVersion(),
-            in.option(rest -> readTrailer(rest, rest.variant(KEY_BALLOT + 1))))
+            in.option(rest -> readTrailer(rest, rest.variant(FIELD_SCAN + 1))))
         : plain;
   }
 
@@ -161,6 +168,7 @@ final class RequestCodec {
               in.u64(),
               in.option(PostcardReader::bytes),
               in.bool());
+      case FIELD_SCAN -> KeyCodec.readScan(in);
       case LONG_LIFETIME -> new RequestTrailer.LongLifetime();
       case REPAIR -> new RequestTrailer.Repair(RecordCodec.readHeader(in));
       default ->

@@ -12,7 +12,6 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.postcard.PostcardReader;
@@ -136,10 +135,7 @@ public final class StorageCodec {
           Trailer.MAIN.write(
               out, metadata, (to, beyond) -> ReplicaMetadataCodec.write(to, beyond, answer));
           ExpirationDetails.write(out, answer);
-          if (metadata.orElse(null)
-              instanceof ReplicaMetadata.UnderMapHeader(var unused, var header)) {
-            Trailer.MAP_HEADER.write(out, Optional.of(header), KeyCodec::writeStored);
-          }
+          metadata.ifPresent(ofRead -> KeyCodec.writeMapHeaderOf(out, ofRead));
         }
       }
     });
@@ -165,9 +161,7 @@ public final class StorageCodec {
     return response instanceof StorageResponse.Succeeded(var answer, var metadata)
             && metadata.isPresent()
         ? Trailer.MAP_HEADER
-            .read(trailers, KeyCodec::readStored)
-            .<ReplicaMetadata>map(
-                header -> new ReplicaMetadata.UnderMapHeader(metadata.get(), header))
+            .read(trailers, body -> KeyCodec.readUnderMapHeader(body, metadata.get()))
             .<StorageResponse>map(
                 whole -> new StorageResponse.Succeeded(answer, Optional.of(whole)))
             .orElse(response)
@@ -199,7 +193,7 @@ public final class StorageCodec {
   }
 
   private static StorageResponse readTrailer(PostcardReader in, Answer plain) {
-    int kind = in.variant(ReplicaMetadataCodec.BESIDE_KEY_LOG + 1);
+    int kind = in.variant(ReplicaMetadataCodec.OF_FIELDS + 1);
     if (kind < ExtensionCodec.DECIDED || kind > ExtensionCodec.SNAPSHOT) {
       return new StorageResponse.Succeeded(
           plain, Optional.of(ReplicaMetadataCodec.read(in, kind, plain)));

@@ -156,6 +156,9 @@ public final class StoragePayloads {
           sum(page.fields(), header -> header.field().size() + sizeOf(header.hiddenPayload()));
       case ReplicaMetadata.OfKey key -> key.view().sizeBytes();
       case ReplicaMetadata.UnderMapHeader outer -> sizeOf(outer.ofRead());
+      case ReplicaMetadata.UnderExpiredMapHeader outer -> sizeOf(outer.read());
+      case ReplicaMetadata.OfFields fields ->
+          sum(fields.names(), Bytes::size) + sizeOf(fields.resumeAfter());
       case ReplicaMetadata.Paused outer -> sizeOf(outer.retained());
       case ReplicaMetadata.Vote unused -> UNKNOWN_BYTES;
       case ReplicaMetadata.KeyPromise unused -> UNKNOWN_BYTES;

@@ -47,14 +47,34 @@ public final class TimeCodec {
         : encode(unixMicros, maxTtl);
   }
 
+  /** Returns the response with all that the network has finalized. */
+  public static Bytes encode(
+      OptionalLong unixMicros, Duration maxTtl, boolean hasAtomicKeys, boolean hasHeaderTtls) {
+    Bytes earlier = encode(unixMicros, maxTtl, hasAtomicKeys);
+    return hasAtomicKeys && hasHeaderTtls
+        ? earlier.concat(PostcardWriter.encode(out -> out.bool(true)))
+        : earlier;
+  }
+
   /** Returns whether a response says that the network has atomic keys. */
   public static boolean decodeHasAtomicKeys(Bytes response) {
+    return ReplicaMetadataCodec.readFlag(flagsOf(response));
+  }
+
+  /** Returns whether a response says that the network stores a map's TTL in its header alone. */
+  public static boolean decodeHasHeaderTtls(Bytes response) {
+    PostcardReader flags = flagsOf(response);
+    boolean hasAtomicKeys = ReplicaMetadataCodec.readFlag(flags);
+    return hasAtomicKeys && ReplicaMetadataCodec.readFlag(flags);
+  }
+
+  private static PostcardReader flagsOf(Bytes response) {
     PostcardReader in = new PostcardReader(response);
     OptionalLong unusedTime = in.optionalU64();
     if (in.remaining() > 0) {
       long unused = in.u64();
     }
-    return in.remaining() > 0 && in.u8() == 1;
+    return in;
   }
 
   /** Returns the maximum TTL in a response, which is at least {@link TimeToLive#MAX}. */

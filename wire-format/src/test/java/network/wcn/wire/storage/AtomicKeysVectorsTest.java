@@ -27,10 +27,14 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.wire.Vectors;
 import network.wcn.wire.storage.RecordedReplicas.Call;
 import org.junit.jupiter.api.Test;
@@ -47,13 +51,14 @@ class AtomicKeysVectorsTest {
   private static final Expiration LATER = Expiration.ofUnixMillis(NOW * 1_000 + 60_250);
 
   private final Map<String, List<Call>> cases = new LinkedHashMap<>();
+  private boolean hasHeaderTtls;
 
   private static RecordVersion version(long micros) {
     return new RecordVersion(NOW * 1_000_000 + micros);
   }
 
   /** Returns an update that expects nothing but the header and the field. */
-  private static Operation update(
+  private Operation update(
       int sequence, MapHeader header, Optional<LiveRecord> field, KeyChange change) {
     KeySelection selection = new KeySelection(KEY, List.of(FIELD), true, 0, false);
     KeySnapshot seen =
@@ -61,7 +66,7 @@ class AtomicKeysVectorsTest {
     return new Operation.UpdateKey(
         KeyCondition.of(selection, seen, false),
         change,
-        new UpdateId(7, sequence, version(10L * sequence)),
+        new UpdateId(7, FormatSwitch.sequenceOf(sequence, hasHeaderTtls), version(10L * sequence)),
         new Turn(version(10L * sequence), 40));
   }
 
@@ -107,16 +112,39 @@ class AtomicKeysVectorsTest {
     cases.put("only_replica", new RecordedReplicas(1).run(create));
   }
 
-  @Test
-  void coordinatorsAndReplicasExchangeTheRecordedBytes() throws IOException {
-    runAll();
+  private void assertRecordedIn(String file) throws IOException {
     ObjectMapper json = new ObjectMapper();
     if (Boolean.getBoolean("wcn.record")) {
       json.writerWithDefaultPrettyPrinter()
-          .writeValue(Path.of("../testing/tck/vectors", FILE).toFile(), Map.of("cases", cases));
+          .writeValue(Path.of("../testing/tck/vectors", file).toFile(), Map.of("cases", cases));
     }
+    assertEquals(Vectors.read(file).required("cases"), json.valueToTree(cases));
+  }
 
-    assertEquals(Vectors.read(FILE).required("cases"), json.valueToTree(cases));
+  @Test
+  void headersOfFormat2HaveTheRecordedBytes() throws IOException {
+    hasHeaderTtls = true;
+    runAll();
+    RecordedReplicas expired = new RecordedReplicas(3);
+    Expiration past = Expiration.ofUnixMillis(NOW * 1_000 - 5);
+    MapState state =
+        new MapState(
+            new MapHeader(false, past),
+            Optional.of(new HeaderTtl(past, version(2), true)),
+            MapState.Purge.PENDING);
+    expired.store(MapHeader.keyOf(KEY), state.toRecord(version(3)));
+    expired.store(KEY.field(FIELD), StoredRecord.value(FIELD, Expiration.NEVER, version(1)));
+    cases.put("plain_read_of_expired_map", expired.run(new Operation.Get(KEY.field(FIELD))));
+
+    assertRecordedIn("header-ttls.json");
+    assertEquals("0000", cases.get("plain_read_of_expired_map").getFirst().response());
+  }
+
+  @Test
+  void coordinatorsAndReplicasExchangeTheRecordedBytes() throws IOException {
+    runAll();
+
+    assertRecordedIn(FILE);
     assertEquals(
         List.of(4, 4, 3),
         Stream.of("update", "range_write", "conflict")

@@ -34,6 +34,7 @@ import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -131,7 +132,8 @@ final class RecordedReplicas implements RepairBudget {
     MissingShards missing =
         isIncomplete && replica == 0 ? MissingShards.all(1) : MissingShards.NONE;
     StorageReads reads = new StorageReads(store, PageLimits.DEFAULT, () -> missing, () -> false);
-    return switch (new ReplicaHandler(reads, () -> missing).handle(request, NOW * 1_000)) {
+    return switch (new ReplicaHandler(reads, () -> missing, new FieldSummaries(), () -> NOW)
+        .handle(request, NOW * 1_000)) {
       case ReplicaStep.CommitGuarded(_, var write) -> store.apply(write);
       case ReplicaStep.Commit(_, var key, var record) -> {
         store.merge(key, record);

@@ -149,7 +149,11 @@ final class RequestsModule {
             () -> false,
             origin::get,
             () -> gc.state().gcHorizonSeconds());
-    return new ReplicaHandler(reads, store.missing()::missingShards);
+    return new ReplicaHandler(
+        reads,
+        store.missing()::missingShards,
+        store.summaries(),
+        () -> gc.state().expiredBySeconds());
   }
 
   @Provides

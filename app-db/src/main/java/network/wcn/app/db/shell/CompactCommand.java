@@ -3,6 +3,7 @@ package network.wcn.app.db.shell;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import network.wcn.app.base.command.Output;
+import network.wcn.app.db.service.gc.MapSweeper;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
@@ -63,6 +64,8 @@ final class CompactCommand implements Runnable {
     if (mayLoseWrites && store.missing().replica().dataPhase() != ReplicaPhase.NEW) {
       store.missing().markIncomplete();
     }
+    // Fields may still have a TTL that a header of format 1 has replaced.
+    MapSweeper.sweepAll(store);
     GcFile.save(directory, state);
     cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()));
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();

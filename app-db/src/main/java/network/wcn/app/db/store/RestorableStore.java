@@ -3,7 +3,6 @@ package network.wcn.app.db.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,7 +11,6 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -21,7 +19,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.handler.MapSweep;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
@@ -60,6 +58,7 @@ public final class RestorableStore implements CopyableStore {
   private volatile CopyableStore current;
   private final MissingShardsFile missing;
   private final CommitFile commits;
+  private final FieldSummaries summaries = new FieldSummaries();
 
   /** Opens the store, and finishes a restore that an earlier process has committed. */
   public RestorableStore(
@@ -96,6 +95,7 @@ public final class RestorableStore implements CopyableStore {
   }
 
   private void resumeAfter(LossCheck check) {
+    summaries.clear();
     if (check.isLost()) {
       missing.markAllMissing();
     }
@@ -291,23 +291,19 @@ public final class RestorableStore implements CopyableStore {
         "a write",
         () -> {
           listener.writing(merges);
-          List<MergeResult> results = current.apply(withSweeps(merges));
+          // Every write comes through here, whatever its source.
+          List<Merge> batch = MapLists.withEntries(merges);
+          List<MergeResult> results = current.apply(batch);
+          for (Merge merge : batch) {
+            summaries.onStored(merge.key(), merge.incoming().header());
+          }
           commits.recordCommit(current.commitPosition());
           return results.subList(0, merges.size());
         });
   }
 
-  /**
-   * Appends a {@link MapSweep} entry for each map header that needs one. This is done here to cover
-   * every source of writes.
-   */
-  private static List<Merge> withSweeps(List<Merge> merges) {
-    List<Merge> entries = new ArrayList<>(0);
-    for (Merge merge : merges) {
-      MapSweep.neededFor(merge.key(), merge.incoming())
-          .ifPresent(sweep -> entries.add(new Merge(sweep.entryKey(), sweep.entry())));
-    }
-    return entries.isEmpty() ? merges : Stream.concat(merges.stream(), entries.stream()).toList();
+  public FieldSummaries summaries() {
+    return summaries;
   }
 
   @Override
@@ -346,7 +342,7 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public void forget(List<PositionRange> ranges) {
-    runLocked(() -> current.forget(ranges));
+    runLocked(() -> current.forget(MapLists.withoutLists(current, ranges)));
   }
 
   /** {@inheritDoc} Holds no lock: closing the store aborts it instead of waiting for it. */

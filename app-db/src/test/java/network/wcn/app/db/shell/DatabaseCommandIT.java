@@ -14,13 +14,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
+import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.engine.RetentionClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -156,6 +166,29 @@ class DatabaseCommandIT {
     assertEquals(100, json().path("removed").asInt());
     run("inspect", "--json");
     assertEquals(0, json().path("namespaces").size());
+  }
+
+  @Test
+  void compactionKeepsTheFieldsOfAHashWhoseTtlWasRemovedByARangeWrite() throws Exception {
+    MapKey map = new MapKey(Namespace.SHARED, Bytes.utf8("hash"));
+    RecordKey field = map.field(Bytes.utf8("field"));
+    Expiration old = Expiration.ofDefault(TestDatabase.NOON + 60);
+    RecordVersion written = new RecordVersion(TestDatabase.NOON * 1_000_000);
+    RecordVersion later = new RecordVersion(written.micros() + 1);
+    var persist = Optional.of(new MapHeader.TtlChange(later, Expiration.NEVER, later, old));
+    MapHeader header = new MapHeader(false, Expiration.NEVER, RecordVersion.NONE, persist);
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      shop.store.apply(
+          List.of(
+              new Merge(field, StoredRecord.value(Bytes.utf8("v"), old, written)),
+              new Merge(MapHeader.keyOf(map), header.toRecord(later))));
+    }
+
+    assertEquals(ExitStatus.DONE, run("compact", "--trust-clock"), err::toString);
+
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      assertEquals(Optional.of(Bytes.utf8("v")), shop.store.read(field).map(StoredRecord::payload));
+    }
   }
 
   @Test

@@ -12,6 +12,7 @@ import network.wcn.app.node.service.coordination.AntiEntropy;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.DirectService;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.coordination.MapPurger;
 import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.instance.ListedAddressGuard;
@@ -77,6 +78,8 @@ interface NodeParts {
   MigrationService migration();
 
   AntiEntropy antiEntropy();
+
+  MapPurger mapPurger();
 
   RepairService repair();
 

@@ -113,6 +113,7 @@ public final class NodeServer {
         .start(parts.timer());
     parts.maintenance().start(parts.timer());
     parts.antiEntropy().start();
+    parts.mapPurger().start();
     parts.usage().start();
   }
 

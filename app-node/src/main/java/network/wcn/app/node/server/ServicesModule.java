@@ -18,6 +18,7 @@ import network.wcn.app.node.service.coordination.AntiEntropy;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.Forwarder;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
+import network.wcn.app.node.service.coordination.MapPurger;
 import network.wcn.app.node.service.coordination.NearestReads;
 import network.wcn.app.node.service.coordination.ReplicaService;
 import network.wcn.app.node.service.instance.HeartbeatExchange;
@@ -201,6 +202,24 @@ abstract class ServicesModule {
             LockSupport::parkNanos,
             timeouts(AntiEntropy.TIMEOUT, timer, ticker),
             metrics));
+  }
+
+  @Provides
+  @Singleton
+  static MapPurger mapPurger(
+      PrometheusMetrics metrics,
+      WallClock clock,
+      Ticker ticker,
+      PeerId self,
+      Lifecycle lifecycle,
+      ClusterTracker tracker,
+      ForwardingLinks replicas,
+      DatabaseLinks database,
+      CoordinatorService coordinator) {
+    return lifecycle.closing(
+        "map purger",
+        new MapPurger(
+            self, tracker, replicas, database.bulk(), coordinator, clock, ticker, metrics));
   }
 
   @Provides

@@ -14,6 +14,7 @@ import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.scheduler.ScriptJob;
+import network.wcn.gateway.store.LegacyHashTtl;
 import network.wcn.gateway.store.Store;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -124,7 +125,7 @@ public sealed interface Action {
         if (writes) {
           keys.forEach(given::prepareWrite);
         }
-        return steps.apply(given);
+        return LegacyHashTtl.unlessRetired(() -> steps.apply(given), () -> steps.apply(given));
       } catch (ErrorReplyException e) {
         return e.reply();
       } catch (KeyTooLargeException e) {

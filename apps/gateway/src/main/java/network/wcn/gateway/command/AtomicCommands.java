@@ -198,7 +198,16 @@ final class AtomicCommands {
             draft -> {
               Runnable undo = draft.savepoint();
               Reply reply = command.handler().run(store.inStep(draft), new Arguments(words));
-              Optional<Expiration> expiration = draft.map().field(name).expiration();
+              // An exact copy of the hash's TTL would count as the field's own.
+              Optional<Expiration> expiration =
+                  draft
+                      .map()
+                      .field(name)
+                      .expiration()
+                      .map(own ->
+                          own.unixMillis() == draft.map().expiration().unixMillis()
+                              ? Expiration.ofDefault(own.unixSeconds())
+                              : own);
               undo.run();
               return Map.entry(reply, expiration);
             });

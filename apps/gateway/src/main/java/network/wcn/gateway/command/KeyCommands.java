@@ -1,8 +1,8 @@
 package network.wcn.gateway.command;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.Wanted;
@@ -25,7 +25,7 @@ final class KeyCommands {
   private KeyCommands() {}
 
   static Reply del(Store store, Arguments arguments) {
-    return Reply.of(store.count(Set.copyOf(arguments.from(1)), key -> delete(store, key)));
+    return Reply.of(store.count(new LinkedHashSet<>(arguments.from(1)), key -> delete(store, key)));
   }
 
   /** Deletes a key, and returns whether it existed. */

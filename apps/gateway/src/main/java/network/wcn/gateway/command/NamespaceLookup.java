@@ -67,7 +67,11 @@ public record NamespaceLookup(Store store) implements Lookup {
     return store
         .records()
         .hget(hashOf(name).stored(), field)
-        .map(record -> NamespaceSource.itemOf(name, head, new MapEntry(field, record)));
+        .map(record ->
+            NamespaceSource.itemOf(
+                name,
+                head,
+                hashOf(name).withOwnTtls(head, List.of(new MapEntry(field, record))).getFirst()));
   }
 
   @Override

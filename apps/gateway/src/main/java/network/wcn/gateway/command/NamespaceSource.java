@@ -84,8 +84,8 @@ public final class NamespaceSource implements Source {
       }
       Item.Name name = new Item.Name(database.database().index(), key);
       StoredHash.Head head = hash.head();
-      return consumer ->
-          page.entries().forEach(entry -> consumer.accept(itemOf(name, head, entry)));
+      List<MapEntry> entries = hash.withOwnTtls(head, page.entries());
+      return consumer -> entries.forEach(entry -> consumer.accept(itemOf(name, head, entry)));
     } catch (UnreadableValueException _) {
       return later;
     }
@@ -112,7 +112,9 @@ public final class NamespaceSource implements Source {
     boolean exists =
         hash.forEachPage(
             store.records().skippingUnreadable(e -> reportUnreadable(name, e)),
-            page -> page.forEach(entry -> consumer.accept(itemOf(name, head, entry))));
+            page ->
+                hash.withOwnTtls(head, page)
+                    .forEach(entry -> consumer.accept(itemOf(name, head, entry))));
     if (!exists) {
       report.expired(name, Optional.empty());
     }
@@ -123,8 +125,7 @@ public final class NamespaceSource implements Source {
     if (head.isSet()) {
       return Item.ofMember(name, entry.field(), keyExpiry);
     }
-    Expiration ofField = entry.record().expiration();
-    Optional<Long> ownExpiry = expiry(ofField).filter(_ -> head.expiration().isLaterThan(ofField));
+    Optional<Long> ownExpiry = expiry(entry.record().expiration());
     return Item.ofField(name, entry.field(), entry.record().value(), keyExpiry, ownExpiry);
   }
 

@@ -23,7 +23,7 @@ import network.wcn.gateway.resp.Reply;
 public record DraftHash(MapDraft map, Expiration defaultExpiration) implements Hash {
   @Override
   public Cell field(Bytes name) {
-    return new DraftCell(map.field(name), Optional.empty());
+    return new DraftCell(map.fieldWithOwnTtl(name), Optional.empty());
   }
 
   @Override
@@ -59,19 +59,20 @@ public record DraftHash(MapDraft map, Expiration defaultExpiration) implements H
     return (int) names.stream().filter(name -> map.field(name).exists()).count();
   }
 
+  /** The cells of a draft keep their own TTLs apart from the hash's. */
   @Override
   public Expiration ownExpiration() {
-    return map.expiration();
+    return Expiration.NEVER;
   }
 
   @Override
   public Reply write(Collection<Bytes> names, Function<Expiration, Reply> write) {
-    return write.apply(map.expiration());
+    return write.apply(ownExpiration());
   }
 
   @Override
   public void markOwnTtl(Bytes name, Expiration expiration) {
-    // No mark is needed: the field's exact expiration differs from the map's.
+    // No mark is needed: only a field's own expiration is exact.
   }
 
   @Override

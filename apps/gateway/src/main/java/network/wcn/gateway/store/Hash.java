@@ -23,7 +23,10 @@ public sealed interface Hash extends HashContent permits DraftHash, LegacyHash {
   /** Deletes fields, and returns how many existed. */
   int deleteAll(Set<Bytes> names);
 
-  /** Returns the expiration that the whole hash was given, or {@link Expiration#NEVER}. */
+  /**
+   * Returns the expiration of the whole hash that its cells have a copy of, or {@link
+   * Expiration#NEVER}.
+   */
   Expiration ownExpiration();
 
   /** Runs a write of the fields {@code names}, passing it the {@link #ownExpiration}. */

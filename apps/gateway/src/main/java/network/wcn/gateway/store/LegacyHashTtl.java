@@ -12,6 +12,7 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
 import org.slf4j.Logger;
@@ -44,6 +45,31 @@ public final class LegacyHashTtl {
     this.note = store.records().at(noteKey);
   }
 
+  /**
+   * Returns the result of {@code steps}, or of {@code otherwise} if the network has begun to refuse
+   * notes. The client then knows that it has atomic keys.
+   */
+  public static <T> T unlessRetired(Supplier<T> steps, Supplier<T> otherwise) {
+    try {
+      return steps.get();
+    } catch (OperationException e) {
+      if (e.refusal()
+          .filter(refusal -> refusal.kind() == Refusal.Kind.TTL_NOTES_RETIRED)
+          .isEmpty()) {
+        throw e;
+      }
+      return otherwise.get();
+    }
+  }
+
+  /**
+   * Like {@link #readAfter}, but returns {@code assumed} if notes are refused. The writes are
+   * stored by then, so the command must not be repeated.
+   */
+  Expiration recheckAfter(Pipeline writes, Expiration assumed) {
+    return unlessRetired(() -> readAfter(writes), () -> assumed);
+  }
+
   /** Returns the expiration that the whole hash was given, or {@link Expiration#NEVER}. */
   Expiration read() {
     return readAfter(store.records().pipeline());
@@ -55,7 +81,7 @@ public final class LegacyHashTtl {
   }
 
   /** Runs {@code writes}, and then a {@link #read}. */
-  Expiration readAfter(Pipeline writes) {
+  private Expiration readAfter(Pipeline writes) {
     Supplier<Expiration> found = read(writes.then());
     writes.run();
     return found.get();
@@ -161,13 +187,13 @@ public final class LegacyHashTtl {
   private void writeAndCorrect(
       Pipeline writes, Expiration assumed, BiFunction<Expiration, Expiration, Pipeline> correct) {
     Expiration used = assumed;
-    Expiration latest = readAfter(writes);
+    Expiration latest = recheckAfter(writes, used);
     for (int i = 0;
         i < MAX_CORRECTIONS && MapTtl.hasChanged(used, latest, store.nowUnixMillis());
         i++) {
       Pipeline corrections = correct.apply(used, ofNewField(latest));
       used = latest;
-      latest = readAfter(corrections);
+      latest = recheckAfter(corrections, used);
     }
   }
 

@@ -74,7 +74,6 @@ final class ReservedKey {
   }
 
   private boolean exists(Bytes stored) {
-    return store.stringAt(stored).expiration().isPresent()
-        || new StoredHash(store, stored).exists();
+    return store.stringAt(stored).existsForUpdate() || new StoredHash(store, stored).exists();
   }
 }

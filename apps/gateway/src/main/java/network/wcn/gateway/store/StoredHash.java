@@ -3,16 +3,20 @@ package network.wcn.gateway.store;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.client.Pipeline;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
@@ -105,23 +109,70 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
       return;
     }
     Head head = head();
-    forEachPage(page ->
-        other.update(
-            Wanted.fields(page.stream().map(MapEntry::field).toList()),
-            map -> {
-              page.forEach(entry -> copy(entry, head.isSet, map));
-              if (head.expiration.isExplicit() && !map.expiration().isExplicit()) {
-                map.expire(head.expiration);
-              }
-            }));
+    forEachPage(read -> {
+      List<MapEntry> page = withOwnTtls(head, read);
+      other.update(
+          Wanted.fields(page.stream().map(MapEntry::field).toList()),
+          map -> {
+            page.forEach(entry -> copy(entry, head, map));
+            if (head.expiration.isExplicit() && !map.expiration().isExplicit()) {
+              map.expire(head.expiration);
+            }
+          });
+    });
   }
 
-  private static void copy(MapEntry entry, boolean isMember, MapDraft to) {
-    if (isMember) {
-      to.addMember(entry.field(), entry.record().expiration());
+  private static void copy(MapEntry entry, Head head, MapDraft to) {
+    Expiration own = entry.record().expiration();
+    Expiration expiration =
+        own.equals(Expiration.NEVER) ? Expiration.ofDefault(head.expiration.unixSeconds()) : own;
+    if (head.isSet) {
+      to.addMember(entry.field(), expiration);
     } else {
-      to.field(entry.field()).set(entry.record().value(), entry.record().expiration());
+      to.fieldWithOwnTtl(entry.field()).set(entry.record().value(), expiration);
     }
+  }
+
+  /**
+   * Returns fields with their own expirations, or {@link Expiration#NEVER} where they follow the
+   * hash's TTL. A plain read shows only the earlier of the two.
+   */
+  public List<MapEntry> withOwnTtls(Head head, List<MapEntry> page) {
+    if (!head.expiration.isExplicit()) {
+      return page;
+    }
+    Predicate<MapEntry> isCapped =
+        entry -> !head.expiration.isLaterThan(entry.record().expiration());
+    List<Bytes> capped = page.stream().filter(isCapped).map(MapEntry::field).toList();
+    Map<Bytes, Expiration> own =
+        head.isSet || capped.isEmpty() || !store.hasAtomicKeys() ? Map.of() : ownTtlsOf(capped);
+    return page.stream()
+        .map(entry ->
+            isCapped.test(entry)
+                ? new MapEntry(
+                    entry.field(),
+                    new LiveRecord(
+                        entry.record().value(),
+                        own.getOrDefault(entry.field(), Expiration.NEVER),
+                        entry.record().version()))
+                : entry)
+        .toList();
+  }
+
+  private Map<Bytes, Expiration> ownTtlsOf(List<Bytes> names) {
+    return store.readAt(
+        stored,
+        Wanted.fields(names),
+        key ->
+            names.stream()
+                .collect(
+                    Collectors.toMap(
+                        name -> name,
+                        name ->
+                            key.map()
+                                .fieldWithOwnTtl(name)
+                                .expiration()
+                                .orElse(Expiration.NEVER))));
   }
 
   /**

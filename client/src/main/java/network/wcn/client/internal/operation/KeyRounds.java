@@ -129,7 +129,9 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   }
 
   private UpdateId nextId(NamespaceOperations operations) {
-    return queues.nextUpdateId(operations.clock().nextVersion(operations.single(key.key())));
+    return queues.nextUpdateId(
+        operations.clock().nextVersion(operations.single(key.key())),
+        operations.clock().hasHeaderTtls());
   }
 
   private void deleteLegacyTtl(NamespaceOperations operations) {

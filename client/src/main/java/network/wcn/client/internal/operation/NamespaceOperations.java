@@ -23,6 +23,7 @@ import network.wcn.domain.client.update.ClientTime;
 import network.wcn.domain.client.update.CombinedSteps;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.LoadEffect;
+import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
@@ -225,7 +226,9 @@ public final class NamespaceOperations {
 
   /** Combines as many of the first steps as can share an update. */
   CombinedSteps combine(List<CombinedSteps.Step> steps) {
-    return CombinedSteps.prefixOf(steps, clock.maxTtl(), updates().limits());
+    DraftLimits limits = updates().limits();
+    return CombinedSteps.prefixOf(
+        steps, clock.maxTtl(), clock.hasHeaderTtls() ? limits.withHeaderTtls() : limits);
   }
 
   CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {

@@ -17,6 +17,7 @@ import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.port.time.Ticker;
 
 /**
@@ -103,7 +104,8 @@ public final class UpdateQueues {
   }
 
   /** Returns the ID for the next attempt to update a key. */
-  UpdateId nextUpdateId(RecordVersion time) {
-    return new UpdateId(clientId, sequence.incrementAndGet(), time);
+  UpdateId nextUpdateId(RecordVersion time, boolean hasHeaderTtls) {
+    return new UpdateId(
+        clientId, FormatSwitch.sequenceOf(sequence.incrementAndGet(), hasHeaderTtls), time);
   }
 }

@@ -81,6 +81,7 @@ public final class ClockSync implements NetworkTime {
   private volatile boolean hasReceivedTime;
   private volatile Duration maxTtl = TimeToLive.MAX;
   private volatile boolean hasAtomicKeys;
+  private volatile boolean hasHeaderTtls;
 
   /** True until some node has reported its time, or has shown that it cannot. */
   private volatile boolean awaitsFirstResponse = true;
@@ -146,6 +147,17 @@ public final class ClockSync implements NetworkTime {
     }
     refreshIfDue();
     return hasAtomicKeys;
+  }
+
+  @Override
+  public boolean hasHeaderTtls() {
+    return hasHeaderTtls;
+  }
+
+  @Override
+  public void onHeaderTtls() {
+    hasHeaderTtls = true;
+    hasAtomicKeys = true;
   }
 
   private void refreshIfDue() {
@@ -267,7 +279,9 @@ public final class ClockSync implements NetworkTime {
     CompletableFuture<?> noted =
         answer.thenAccept(response -> {
           maxTtl = TimeCodec.decodeMaxTtl(response);
-          if (TimeCodec.decodeHasAtomicKeys(response)) {
+          if (TimeCodec.decodeHasHeaderTtls(response)) {
+            onHeaderTtls();
+          } else if (TimeCodec.decodeHasAtomicKeys(response)) {
             // Never reset this flag: a finalization is permanent, even if some nodes do not report
             // it yet.
             hasAtomicKeys = true;

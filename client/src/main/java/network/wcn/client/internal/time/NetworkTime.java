@@ -39,4 +39,12 @@ public interface NetworkTime {
   default boolean hasAtomicKeys() {
     return false;
   }
+
+  /** Returns whether the network is known to store a map's TTL in its header. Never blocks. */
+  default boolean hasHeaderTtls() {
+    return false;
+  }
+
+  /** Notes that a node has refused a request because the network stores TTLs in headers. */
+  default void onHeaderTtls() {}
 }

@@ -87,16 +87,23 @@ public final class WriteClock {
     return time.hasAtomicKeys();
   }
 
+  public boolean hasHeaderTtls() {
+    return time.hasHeaderTtls();
+  }
+
   /** Records the versions in a reply, so that later writes get higher ones. */
   public synchronized void observe(Operation asked, Answer answer) {
     versions.observe(asked, answer, time.unixMicros());
   }
 
   /**
-   * Requests a new time sample if a write was refused as invalid, which a wrong clock may cause.
+   * Requests a new time sample if a write was refused as invalid, which a wrong clock may cause. A
+   * refusal can also show that the network has finalized a release.
    */
   public void onRefused(Operation asked, Refusal refusal) {
-    if (asked instanceof Operation.Batch batch) {
+    if (refusal.kind() == Refusal.Kind.TTL_NOTES_RETIRED) {
+      time.onHeaderTtls();
+    } else if (asked instanceof Operation.Batch batch) {
       onRefused(batch.parts().getFirst(), refusal);
     } else if ((asked instanceof Operation.Write || asked.isConditional()) && refusal.isInvalid()) {
       time.requestResync();

@@ -72,7 +72,12 @@ public final class KeyLoad {
   /** Returns the first read. */
   public LoadEffect start() {
     expect(State.NEW);
-    return nextRead(Extra.NOTHING);
+    return nextRead(extra);
+  }
+
+  /** Makes the first read include as many fields as fit. Must be called before {@link #start}. */
+  void prefetchMap() {
+    extra = Extra.WHOLE_MAP;
   }
 
   /** Like {@link #start}, but the first read may be combined with those of other callers. */

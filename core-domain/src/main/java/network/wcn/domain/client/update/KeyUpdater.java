@@ -66,8 +66,14 @@ public final class KeyUpdater {
    *
    * @param needed what their last run has used or missed
    * @param turn present after a conflict
+   * @param prefetchesMap whether to look for a field that will outlive the next attempt
    */
-  private record ReadDue(Wanted needed, Optional<Turn> turn) implements State {}
+  private record ReadDue(Wanted needed, Optional<Turn> turn, boolean prefetchesMap)
+      implements State {
+    ReadDue(Wanted needed, Optional<Turn> turn) {
+      this(needed, turn, /* prefetchesMap= */ false);
+    }
+  }
 
   private record Loading(ReadDue due, CombinedSteps steps, long startNanos) implements State {}
 
@@ -129,7 +135,11 @@ public final class KeyUpdater {
   public UpdateEffect load(CombinedSteps steps, long nowNanos) {
     ReadDue due = expect(ReadDue.class);
     state = new Loading(due, steps, nowNanos);
-    return new UpdateEffect.Load(new KeyLoad(key, steps, steps.wanted().and(due.needed), guesses));
+    KeyLoad load = new KeyLoad(key, steps, steps.wanted().and(due.needed), guesses);
+    if (due.prefetchesMap) {
+      load.prefetchMap();
+    }
+    return new UpdateEffect.Load(load);
   }
 
   /** Takes the result of {@link UpdateEffect.Load}. */
@@ -164,7 +174,9 @@ public final class KeyUpdater {
   public UpdateEffect onConflict(Operation.UpdateKey sent, long nowNanos) {
     Writing writing = expect(Writing.class);
     Turn turn = sent.turn().afterLoss(nowNanos - writing.startNanos);
-    state = new ReadDue(writing.loaded.needed(), Optional.of(turn));
+    state =
+        new ReadDue(
+            writing.loaded.needed(), Optional.of(turn), writing.loaded.run().hasExpiringFields());
     return new UpdateEffect.Retry();
   }
 

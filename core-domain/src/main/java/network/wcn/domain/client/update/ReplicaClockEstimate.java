@@ -10,6 +10,9 @@ final class ReplicaClockEstimate {
   /** If the wall clock advances this much more than the monotonic one, it has probably jumped. */
   private static final long MAX_GAIN_MILLIS = 50;
 
+  /** A slower read says too little about the replicas' time to compute a TTL from it. */
+  private static final long MAX_ROUND_TRIP_MILLIS = 500;
+
   /** The replicas were {@code offsetMillis} ahead of this client. */
   private record Sample(long offsetMillis, ClientTime takenAt) {
     boolean isValidAt(ClientTime now) {
@@ -28,6 +31,9 @@ final class ReplicaClockEstimate {
    */
   void onSnapshot(long replicaUnixMillis, long sentUnixMillis, ClientTime received) {
     long endUnixMillis = Math.max(sentUnixMillis, received.unixMillis());
+    if (endUnixMillis - sentUnixMillis > MAX_ROUND_TRIP_MILLIS) {
+      return;
+    }
     long nearestUnixMillis = Math.clamp(replicaUnixMillis, sentUnixMillis, endUnixMillis);
     latest = Optional.of(new Sample(replicaUnixMillis - nearestUnixMillis, received));
   }

@@ -4,6 +4,7 @@ import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapHeaderReader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
@@ -63,7 +64,11 @@ public final class FutureVersions {
     }
     RecordReader visibleRecords =
         write.recordKey() instanceof RecordKey.Field field
-            ? MapHeaderReader.of(records, field.map())
+            ? MapHeaderReader.of(
+                records,
+                MapState.read(records, field.map())
+                    .at((nowUnixSeconds + SKEW_SECONDS) * 1_000)
+                    .header())
             : records;
     RecordVersion storedVersion =
         visibleRecords

@@ -1,8 +1,11 @@
 package network.wcn.domain.replication.coordination;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -225,25 +228,31 @@ final class CompareAndSetCoordination extends Proposer {
       decide(log, digests, lacksMap, promises);
       return;
     }
-    ReferenceReplies referenceReplies = new ReferenceReplies(promises.granted());
-    MergedRecordRead read =
-        new MergedRecordRead(
-            write.recordKey(),
-            calls,
-            record -> {
-              Optional<StoredRecord> current =
-                  needsValue ? record : record.map(DecisionLog::digestOf);
-              decide(
-                  log,
-                  List.of(referenceReplies.withHiddenDeletes(current, now)),
-                  lacksMap,
-                  promises);
-            },
-            this::refuse);
-    examine(
-        (call, reply) -> read.onReply(call, referenceReplies.check(call.replica(), reply)),
-        unused -> {});
-    read.begin();
+    readRecord(
+        promises,
+        record ->
+            decide(
+                log,
+                List.of(needsValue ? record : record.map(DecisionLog::digestOf)),
+                lacksMap,
+                promises));
+  }
+
+  /** Reads the record as a plain read does. A field whose map has expired reads as a tombstone. */
+  private void readRecord(BallotRound promises, Consumer<Optional<StoredRecord>> whenRead) {
+    List<Optional<StoredRecord>> results = new ArrayList<>(1);
+    Supplier<Coordination> read =
+        () ->
+            new StoredRecordCoordination(
+                write.recordKey(), promises.granted(), context, results::add);
+    if (write.recordKey() instanceof RecordKey.Field field) {
+      MapHeaderAgreement ofField = MapHeaderAgreement.ofStored(field.map(), context, read);
+      settle(
+          List.of(ofField),
+          () -> whenRead.accept(ofField.mapState().header().appliedTo(results.getLast())));
+    } else {
+      settle(List.of(read.get()), () -> whenRead.accept(results.getLast()));
+    }
   }
 
   /**

@@ -5,10 +5,12 @@ import java.util.Optional;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 
 /**
  * The state machine for one client operation: decides which requests go to which replicas, and what
@@ -58,6 +60,9 @@ public abstract sealed class Coordination
     if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
       return new OverwritingCoordination(write, context);
     }
+    if (operation instanceof Operation.UpdateKey update) {
+      return KeyCoordination.updating(update, view.releases().hasHeaderTtls(), context);
+    }
     if (operation instanceof Operation.CompareAndSet request) {
       boolean excludesReference =
           ReleaseRequirement.ofMembers(view.releases(), view.settings().allowsLongLifetimes())
@@ -76,14 +81,15 @@ public abstract sealed class Coordination
       case Operation.SetExp change -> new SetExpCoordination(change, context);
       case Operation.Write write -> new WriteCoordination(write, context);
       case Operation.RecordRead read when read.recordKey() instanceof RecordKey.Field field ->
-          new MapHeaderAgreement(
+          MapHeaderAgreement.forClient(
               field.map(), context, () -> new RecordReadCoordination(read, context));
       case Operation.RecordRead read -> new RecordReadCoordination(read, context);
       case Operation.MapRead read ->
-          new MapHeaderAgreement(
+          MapHeaderAgreement.forClient(
               read.mapKey(), context, () -> new MapReadCoordination(read, context));
       case Operation.ReadKey read -> new KeyReadCoordination(read, context);
-      case Operation.UpdateKey update -> new KeyCoordination(update, context);
+      case Operation.UpdateKey update ->
+          KeyCoordination.updating(update, FormatSwitch.reliesOnHeaderTtls(update), context);
       case Operation.CompareAndSet conditional ->
           new CompareAndSetCoordination(conditional, context, /* excludesReference= */ false);
       case Operation.Batch unused ->
@@ -103,11 +109,15 @@ public abstract sealed class Coordination
         : new NearestReadCoordination(read, replica, context, () -> of(read, context, view));
   }
 
+  /** Returns the coordination that frees the space of a deleted or expired map. */
+  public static Coordination ofPurge(MapKey map, long jitterSeed, CoordinationContext context) {
+    return KeyCoordination.purging(map, jitterSeed, context);
+  }
+
   /** Returns why the network's settings rule {@code operation} out, if they do. */
   private static Optional<Refusal> refusalOf(Operation operation, ClusterView view) {
-    return operation instanceof Operation.OfKey && !view.releases().hasAtomicKeys()
-        ? Optional.of(Refusal.Kind.NO_ATOMIC_KEYS.refusal())
-        : view.keySpaces().refusalOf(operation);
+    Optional<Refusal> refusal = FormatSwitch.refusalOf(operation, view.releases());
+    return refusal.isPresent() ? refusal : view.keySpaces().refusalOf(operation);
   }
 
   /** Starts the operation. Must be called exactly once, before any other method. */
@@ -118,7 +128,7 @@ public abstract sealed class Coordination
 
   /** Reports the result of the request with that number. */
   public final List<CoordinatorEffect> onReply(int call, ReplicaReply reply) {
-    onReply(calls.complete(call), comparesMapHeaders() ? reply : reply.withoutMapHeader());
+    onReply(calls.complete(call), reply);
     return calls.takeEffects();
   }
 
@@ -136,11 +146,6 @@ public abstract sealed class Coordination
 
   void refuse(Refusal refusal) {
     calls.answer(StorageResponse.of(refusal));
-  }
-
-  /** Returns whether replies keep their {@link ReplicaReply#mapHeader}. */
-  boolean comparesMapHeaders() {
-    return false;
   }
 
   /** Sends the first requests to the replicas. */

@@ -15,9 +15,11 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
@@ -29,7 +31,10 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.paxos.KeyDecision;
 import network.wcn.domain.replication.paxos.KeyLog;
 import network.wcn.domain.replication.paxos.KeyLogFormat;
+import network.wcn.domain.replication.paxos.KeyStep;
+import network.wcn.domain.replication.paxos.MapPurge;
 import network.wcn.domain.replication.paxos.ReplicaTime;
+import network.wcn.domain.replication.paxos.ScannedFields;
 
 /**
  * Coordinates an atomic update of a key, as the {@link Proposer} of its {@link KeyLog}. It also
@@ -42,6 +47,8 @@ import network.wcn.domain.replication.paxos.ReplicaTime;
  *   <li>It completes or cancels (<em>settles</em>) any unfinished compare-and-set of the selected
  *       records.
  *   <li>It reads whatever the replicas may disagree on, with the rules of plain reads.
+ *   <li>For a step on the whole map, it scans the fields. If some have to be rewritten, it starts
+ *       over with those selected too.
  *   <li>It decides, and has the new log accepted and committed. Only that acceptance proves that no
  *       other update was chosen during these reads, so an atomic read needs it too.
  * </ol>
@@ -49,36 +56,70 @@ import network.wcn.domain.replication.paxos.ReplicaTime;
  * @see "docs/internals/atomic-keys.md#updates"
  */
 final class KeyCoordination extends Proposer {
-  /** The client's operation; empty if this only settles earlier proposals. */
-  private final Optional<Operation.OfKey> operation;
+  private sealed interface Task {}
 
-  private final KeySelection selection;
-  private final Detail detail;
-  private final long viewUnixMillis;
+  private record Update(Operation.UpdateKey request, boolean hasHeaderTtls) implements Task {}
 
-  /** The last ballot with which this coordinator has committed an earlier update. */
-  private RecordVersion committedBallot = RecordVersion.NONE;
+  private record Read() implements Task {}
 
-  KeyCoordination(Operation.UpdateKey update, CoordinationContext context) {
-    super(context, update.id().time(), update.id().client());
-    this.operation = Optional.of(update);
-    this.selection = KeyDecision.selectionFor(update);
-    this.detail = Detail.HEADERS;
-    this.viewUnixMillis = KeyDecision.viewUnixMillis(update, context.nowUnixSeconds());
+  private record Purge() implements Task {}
+
+  private record Settlement() implements Task {}
+
+  /** A scan, and the log at its time. */
+  private record Scan(ScannedFields found, KeyLog log) {
+    boolean hasSeenAllOf(KeyLog later) {
+      return later.writtenAt().equals(log.writtenAt()) && later.latest().equals(log.latest());
+    }
   }
 
+  private final Task task;
+  private final KeySelection ownSelection;
+  private final long viewUnixMillis;
+
+  /** The task's own records, followed by the fields that the latest scan has added. */
+  private KeySelection selection;
+
+  private Optional<Scan> scan = Optional.empty();
+
+  /** The last ballot with which this coordinator has committed an update. */
+  private RecordVersion committedBallot = RecordVersion.NONE;
+
   private KeyCoordination(
-      Optional<Operation.OfKey> read,
+      Task task,
       KeySelection selection,
       long viewUnixMillis,
-      RecordVersion promised,
+      RecordVersion firstBallot,
       long jitterSeed,
       CoordinationContext context) {
-    super(context, new RecordVersion(promised.micros() + 1), jitterSeed);
-    this.operation = read;
+    super(context, firstBallot, jitterSeed);
+    this.task = task;
+    this.ownSelection = selection;
     this.selection = selection;
-    this.detail = Detail.FULL;
     this.viewUnixMillis = viewUnixMillis;
+  }
+
+  static KeyCoordination updating(
+      Operation.UpdateKey update, boolean hasHeaderTtls, CoordinationContext context) {
+    return new KeyCoordination(
+        new Update(update, hasHeaderTtls),
+        KeyDecision.selectionFor(update),
+        KeyDecision.viewUnixMillis(update, context.nowUnixSeconds()),
+        update.id().time(),
+        update.id().client(),
+        context);
+  }
+
+  /** Returns a {@link MapPurge}, which repeats until all hidden fields are gone. */
+  static KeyCoordination purging(MapKey key, long jitterSeed, CoordinationContext context) {
+    long now = context.nowUnixSeconds();
+    return new KeyCoordination(
+        new Purge(),
+        KeySelection.of(key),
+        now * 1_000,
+        new RecordVersion(now * 1_000_000),
+        jitterSeed,
+        context);
   }
 
   /** Returns a read whose ballot is above {@code promised}. */
@@ -89,24 +130,31 @@ final class KeyCoordination extends Proposer {
       long jitterSeed,
       CoordinationContext context) {
     return new KeyCoordination(
-        Optional.of(read), read.selection(), nowUnixMillis, promised, jitterSeed, context);
+        new Read(), read.selection(), nowUnixMillis, after(promised), jitterSeed, context);
   }
 
   /** Returns the settlement that completes or cancels all proposals up to {@code promised}. */
   static KeyCoordination settling(
       MapKey key, RecordVersion promised, long jitterSeed, CoordinationContext context) {
     return new KeyCoordination(
-        Optional.empty(),
+        new Settlement(),
         KeySelection.of(key),
         context.nowUnixSeconds() * 1_000,
-        promised,
+        after(promised),
         jitterSeed,
         context);
   }
 
-  /** Returns the client's update, or empty for a read or a settlement. */
+  private static RecordVersion after(RecordVersion ballot) {
+    return new RecordVersion(ballot.micros() + 1);
+  }
+
   private Optional<Operation.UpdateKey> update() {
-    return operation.filter(Operation::isConditional).map(Operation.UpdateKey.class::cast);
+    return task instanceof Update update ? Optional.of(update.request) : Optional.empty();
+  }
+
+  private Detail detail() {
+    return task instanceof Update ? Detail.HEADERS : Detail.FULL;
   }
 
   @Override
@@ -116,14 +164,16 @@ final class KeyCoordination extends Proposer {
 
   @Override
   Optional<ReplicaRequest> localRequest() {
-    return update()
-        .filter(keyUpdate -> keyUpdate.refusalOfGrowth().isEmpty())
-        .map(keyUpdate -> new ReplicaRequest.DecideKey(keyUpdate, context.nowUnixSeconds()));
+    return task instanceof Update(var request, boolean hasHeaderTtls)
+            && request.refusalOfGrowth().isEmpty()
+        ? Optional.of(
+            new ReplicaRequest.DecideKey(request, context.nowUnixSeconds(), hasHeaderTtls))
+        : Optional.empty();
   }
 
   @Override
   ReplicaRequest prepareRequest() {
-    return new ReplicaRequest.PrepareKey(selection, ballot(), detail, viewUnixMillis);
+    return new ReplicaRequest.PrepareKey(selection, ballot(), detail(), viewUnixMillis);
   }
 
   @Override
@@ -164,7 +214,7 @@ final class KeyCoordination extends Proposer {
     Optional<KeyLog> latestLog = logIn(votes.highestAccepted());
     if (latestLog.isEmpty() || promises.size() < votes.granted().size()) {
       refuse(Refusal.internal("this node cannot read the key's log of atomic updates"));
-    } else if (operation.isEmpty()) {
+    } else if (task instanceof Settlement) {
       acceptAndCommit(
           latestLog.get(),
           context.quorum().replicas(),
@@ -217,30 +267,80 @@ final class KeyCoordination extends Proposer {
     List<Long> clocks = promises.stream().map(KeyPromise::clockUnixMillis).toList();
     long now = ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
     KeyViewMerge merge =
-        new KeyViewMerge(selection, detail, viewUnixMillis, context, nested, this::refuse);
+        new KeyViewMerge(selection, detail(), viewUnixMillis, context, nested, this::refuse);
     settle(settlements, () -> merge.begin(views, unsettled, view -> decide(log, view, now, votes)));
   }
 
   private void decide(KeyLog log, KeyView view, long nowUnixMillis, BallotRound promises) {
-    KeyDecision.Proposal proposal =
-        update()
-            .map(keyUpdate ->
-                new KeyDecision(keyUpdate, log, view, viewUnixMillis, nowUnixMillis).decide())
-            .orElseGet(() ->
-                new KeyDecision.Proposal(
-                    log.withoutWrites(),
-                    StorageResponse.of(
-                        new Answer.Snapshot(
-                            view.snapshot(viewUnixMillis / 1_000)
-                                .at(Math.max(viewUnixMillis, nowUnixMillis))))));
+    if (task instanceof Read) {
+      Answer snapshot =
+          new Answer.Snapshot(view.snapshotAt(Math.max(viewUnixMillis, nowUnixMillis)));
+      propose(
+          log, new KeyStep.Proposal(log.withoutWrites(), StorageResponse.of(snapshot)), promises);
+      return;
+    }
+    KeyStep step =
+        task instanceof Update(var request, boolean hasHeaderTtls)
+            ? new KeyDecision(request, log, view, viewUnixMillis, nowUnixMillis, hasHeaderTtls)
+            : new MapPurge(
+                selection.key(), log, view, viewUnixMillis - Retention.LEEWAY_SECONDS * 1_000);
+    Optional<FieldFilter> filter = step.filter();
+    // Another update may have added fields since the scan, but none that a purge would select.
+    Optional<ScannedFields> found =
+        scan.filter(done -> task instanceof Purge || done.hasSeenAllOf(log))
+            .map(Scan::found)
+            .filter(fields -> filter.equals(Optional.of(fields.filter())));
+    if (filter.isEmpty() || found.isPresent()) {
+      propose(log, step.decide(found), promises);
+      return;
+    }
+    FieldScanRound round = new FieldScanRound(calls, selection.key(), filter.get());
+    examine(
+        (call, reply) -> {
+          switch (round.onReply(call, reply)) {
+            case RUNNING -> {}
+            case FAILED -> prepareAgain();
+            case COMPLETE -> onScanned(log, step, round.found().fitting(ownSelection), promises);
+          }
+        },
+        unused -> {});
+    round.begin(promises.granted().keySet());
+  }
+
+  private void onScanned(KeyLog log, KeyStep step, ScannedFields found, BallotRound promises) {
+    scan = Optional.of(new Scan(found, log));
+    KeySelection needed = found.addedTo(ownSelection);
+    if (found.isStuck()) {
+      refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
+    } else if (needed.equals(selection)) {
+      propose(log, step.decide(Optional.of(found)), promises);
+    } else {
+      selection = needed;
+      prepareAgain();
+    }
+  }
+
+  private void propose(KeyLog log, KeyStep.Proposal proposal, BallotRound promises) {
     Duration delay =
         update()
             .map(keyUpdate -> keyUpdate.turn().delay(log.turn(), proposal.log().turn()))
             .orElse(Duration.ZERO);
     if (!deferForTurn(delay)) {
       acceptAndCommit(
-          proposal.log(), promises.granted().keySet(), () -> calls.answer(proposal.response()));
+          proposal.log(),
+          promises.granted().keySet(),
+          () -> proposal.response().ifPresentOrElse(calls::answer, () -> beginNextStep(proposal)));
     }
+  }
+
+  private void beginNextStep(KeyStep.Proposal committed) {
+    if (!committed.log().writes().isEmpty()) {
+      resetBallotCount();
+    }
+    committedBallot = ballot();
+    scan = Optional.empty();
+    selection = ownSelection;
+    prepareAgain();
   }
 
   /** Has a quorum accept {@code log} and commit its writes, and then runs {@code whenDone}. */

@@ -171,8 +171,7 @@ final class KeyReadCoordination extends Coordination {
       return false;
     }
     KeyView view = replyWithValues.get().metadata.view();
-    calls.answer(
-        StorageResponse.of(new Answer.Snapshot(view.snapshot(context.nowUnixSeconds()).at(now))));
+    calls.answer(StorageResponse.of(new Answer.Snapshot(view.snapshotAt(now))));
     return true;
   }
 

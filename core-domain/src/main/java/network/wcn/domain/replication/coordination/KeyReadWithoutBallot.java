@@ -93,8 +93,7 @@ final class KeyReadWithoutBallot extends Coordination {
                 .filter(ballot -> !ballot.isAfter(previousAttempt.get().ballot))
                 .isPresent();
     if (isUnchangedSinceRead) {
-      KeySnapshot snapshot =
-          previousAttempt.get().view.snapshot(nowUnixMillis / 1_000).at(nowUnixMillis);
+      KeySnapshot snapshot = previousAttempt.get().view.snapshotAt(nowUnixMillis);
       calls.answer(StorageResponse.of(new Answer.Snapshot(snapshot)));
     } else if (attempts < MAX_ATTEMPTS && latestBallot.filter(this::isComplete).isPresent()) {
       readRecords(latestBallot.get());

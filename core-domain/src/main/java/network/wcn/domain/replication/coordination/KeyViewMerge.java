@@ -22,6 +22,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -168,7 +169,8 @@ final class KeyViewMerge {
             .filter(first ->
                 areAllViewsUsable
                     && first.covers(selection)
-                    && views.stream().allMatch(first::hasLeadingOf));
+                    && views.stream().allMatch(first::hasLeadingOf)
+                    && views.stream().noneMatch(this::hasMissedRenewal));
     if (agreed.isPresent()) {
       leading.addAll(agreed.get().leading());
       end = agreed.get().end();
@@ -177,11 +179,19 @@ final class KeyViewMerge {
     }
   }
 
+  /** Returns whether a replica's scan has skipped fields because of a TTL that is outdated. */
+  private boolean hasMissedRenewal(KeyView view) {
+    return !view.header().equals(header) && MapState.of(view.header()).hasExpired(viewUnixMillis);
+  }
+
   private void readPage(Optional<Bytes> after) {
     int wanted = Math.max(1, selection.leadingCount());
     Operation.HScan scan = new Operation.HScan(selection.key(), wanted - leading.size(), after);
     run(
-        Coordination.of(scan, backdatedContext),
+        MapHeaderAgreement.ofStored(
+            selection.key(),
+            backdatedContext,
+            () -> new MapReadCoordination(scan, backdatedContext)),
         answer -> {
           MapPage page = ((Answer.Page) answer).page();
           page.entries().forEach(this::addLeading);
@@ -195,7 +205,9 @@ final class KeyViewMerge {
 
   private void addLeading(MapEntry entry) {
     LiveRecord record = entry.record();
-    if (MapHeader.of(header).isFieldLive(record.expiration(), viewUnixMillis)) {
+    MapState map = MapState.of(header);
+    if (!map.hasExpiredField(record.version(), record.expiration(), viewUnixMillis)
+        && map.header().isFieldLive(record.expiration(), viewUnixMillis)) {
       Bytes value =
           detail == Detail.FULL && !selection.probes()
               ? valueOrDigest(record.value())

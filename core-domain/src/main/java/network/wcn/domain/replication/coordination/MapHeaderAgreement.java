@@ -1,61 +1,130 @@
 package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.reads.FieldAnswers;
 
 /**
- * Wraps a plain read of a field or a map, so that all replicas that it counts have applied the same
- * range writes. Otherwise a replica that has missed the deletion of the whole map could resurrect a
- * field that the others never had, and so have no tombstone for.
+ * Wraps a plain read of a field or a map, and applies the map's current header to it.
  *
- * <p>Replicas append the {@link MapHeader} that they have applied. A replica that lacks the newest
- * header is sent that header and queried again. If its reply has already been counted, the read
- * starts over. Nearly all maps have no range writes, and then this class only forwards calls.
+ * <p>Each replica appends its copy of the header, and has hidden fields by that copy. Replies are
+ * counted together only if they hide the same fields. Otherwise a replica that has missed a delete
+ * of the map could revive a field, and one that has missed a renewal could lose one. If replies
+ * differ in this, the header is read and repaired, and the read starts over. Most maps have no
+ * header, and then this class only forwards calls.
+ *
+ * @see "docs/internals/map-ttls.md#reads"
  */
 final class MapHeaderAgreement extends Coordination {
-  /** Limits restarts, so that a map whose TTL changes all the time can still be read. */
+  /** Limits restarts, so that a map that is deleted all the time can still be read. */
   private static final int MAX_RESTARTS = 3;
 
-  /**
-   * A call that {@code read} has made. {@code isRepeated} is true if it is sent again after the
-   * replica was given the newest header.
-   */
-  private record Call(Coordination read, CoordinatorEffect.Ask ask, boolean isRepeated) {}
+  private static final ReplicaReply NOT_COUNTED =
+      new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN);
+
+  private record Call(Coordination read, CoordinatorEffect.Ask ask) {}
 
   private record Timer(Coordination read, int timerId) {}
 
+  /** A copy of the header, and whether a replica has found that its TTL has passed. */
+  private record Header(Optional<StoredRecord> record, boolean hasExpired) {
+    static final Header NONE = new Header(Optional.empty(), /* hasExpired= */ false);
+
+    RecordVersion version() {
+      return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
+    }
+
+    MapState state() {
+      MapState stored = MapState.of(record);
+      return hasExpired && stored.ttl().isPresent() ? stored.expired() : stored;
+    }
+  }
+
+  private enum State {
+    /** No reply has shown a header, or the lack of one. */
+    UNKNOWN,
+    /** The header is the newest of the replies so far. */
+    ASSUMED,
+    READING_HEADER,
+    /** A quorum has the header, or a newer one. */
+    CONFIRMED
+  }
+
   private final MapKey map;
   private final Supplier<Coordination> readFactory;
+  private final boolean isForClient;
 
   /** The calls so far, indexed by their round number. */
   private final List<Call> sentCalls = new ArrayList<>();
 
   private final List<Timer> timers = new ArrayList<>(1);
   private Coordination currentRead;
-  private Optional<StoredRecord> newestHeader = Optional.empty();
-  private boolean hasCountedReply;
+  private State state = State.UNKNOWN;
+  private Header header = Header.NONE;
   private int restarts;
 
-  MapHeaderAgreement(MapKey map, CoordinationContext context, Supplier<Coordination> readFactory) {
+  /** For each read, the version up to which its replies hide fields because the map has expired. */
+  private final Map<Coordination, RecordVersion> expiredUpTo = new HashMap<>(0);
+
+  /** For a read of one field, the copies of it in the counted replies. */
+  private final List<RecordHeader> fieldHeaders = new ArrayList<>(0);
+
+  private MapHeaderAgreement(
+      MapKey map,
+      CoordinationContext context,
+      Supplier<Coordination> readFactory,
+      boolean isForClient) {
     super(context);
     this.map = map;
     this.readFactory = readFactory;
+    this.isForClient = isForClient;
     this.currentRead = readFactory.get();
   }
 
-  @Override
-  boolean comparesMapHeaders() {
-    return true;
+  static MapHeaderAgreement forClient(
+      MapKey map, CoordinationContext context, Supplier<Coordination> readFactory) {
+    return new MapHeaderAgreement(map, context, readFactory, /* isForClient= */ true);
+  }
+
+  /** Returns a read whose answer has the stored expirations, without the map's TTL. */
+  static MapHeaderAgreement ofStored(
+      MapKey map, CoordinationContext context, Supplier<Coordination> readFactory) {
+    return new MapHeaderAgreement(map, context, readFactory, /* isForClient= */ false);
+  }
+
+  /** Returns the map's state, once the read has answered. */
+  MapState mapState() {
+    return header.state();
+  }
+
+  /** Returns the version of the value of the field that was read. */
+  RecordVersion valueVersion() {
+    return fieldHeaders.stream()
+        .map(RecordHeader::payloadVersion)
+        .max(Comparator.naturalOrder())
+        .orElse(RecordVersion.NONE);
   }
 
   @Override
@@ -66,55 +135,90 @@ final class MapHeaderAgreement extends Coordination {
   @Override
   void onReply(PendingCalls.Pending pending, ReplicaReply reply) {
     Call call = sentCalls.get(pending.round());
-    if (pending.purpose() == Purpose.REPAIR) {
-      if (reply.isDone()) {
-        send(new Call(call.read, call.ask, /* isRepeated= */ true));
-      } else {
-        deliver(call, new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN));
-      }
-    } else if (needsHeaderComparison(call, reply)) {
-      compare(call, pending, reply);
+    boolean isOfMap =
+        call.ask.request() instanceof ReplicaRequest.Read(var read, var unused)
+            && read.namespace().equals(map.namespace())
+            && reply.metadata().isPresent();
+    ReplicaReply ofRead = !isOfMap || counts(call, reply) ? reply.withoutMapHeader() : NOT_COUNTED;
+    if (isOfMap) {
+      ofRead.metadata().ifPresent(this::noteField);
+    }
+    forwardEffects(call.read, call.read.onReply(call.ask.call(), ofRead));
+  }
+
+  private void noteField(ReplicaMetadata metadata) {
+    if (metadata instanceof ReplicaMetadata.OfRecord field) {
+      field.header().ifPresent(fieldHeaders::add);
+    }
+  }
+
+  /**
+   * Returns whether the reply fits the others. If it casts doubt on those, the read starts over.
+   */
+  private boolean counts(Call call, ReplicaReply reply) {
+    if (!call.read.equals(currentRead)) {
+      return false;
+    }
+    Header theirs = headerOf(reply.mapHeader(), reply.hasMapExpired());
+    boolean isNewer = theirs.version().isAfter(header.version()) && !mayBeDeleted(theirs, header);
+    if (state == State.UNKNOWN) {
+      state = State.ASSUMED;
+      header = theirs;
+    } else if (theirs.version().equals(header.version())) {
+      header = header.hasExpired ? header : theirs;
+    } else if (hideTheSame(theirs, header)) {
+      header = isNewer ? theirs : header;
+    } else if (calls.isAnswered() || (state == State.CONFIRMED && !isNewer)) {
+      return false;
+    } else if (restarts++ < MAX_RESTARTS) {
+      readHeader();
+      return false;
     } else {
-      deliver(call, reply);
+      header = theirs;
     }
+    if (theirs.hasExpired) {
+      expiredUpTo.merge(
+          currentRead,
+          theirs.state().header().clearedAt(),
+          BinaryOperator.maxBy(RecordVersion::compareTo));
+    }
+    return true;
   }
 
-  private boolean needsHeaderComparison(Call call, ReplicaReply reply) {
-    return call.read.equals(currentRead)
-        && !calls.isAnswered()
-        && call.ask.request() instanceof ReplicaRequest.Read
-        && reply
-            instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var unused, var metadata))
-        && metadata.isPresent();
+  /** A header record that GC may have removed counts as absent. */
+  private Header headerOf(Optional<StoredRecord> record, boolean hasExpired) {
+    return record.isPresent() && record.get().header().isRemembered(context.nowUnixSeconds())
+        ? new Header(record, hasExpired)
+        : Header.NONE;
   }
 
-  private void compare(Call call, PendingCalls.Pending pending, ReplicaReply reply) {
-    Optional<StoredRecord> replicaHeader = reply.mapHeader();
-    int order =
-        MapHeader.of(replicaHeader)
-            .rangeVersion()
-            .compareTo(MapHeader.of(newestHeader).rangeVersion());
-    boolean isReplicaBehind = order < 0;
-    boolean isReplicaAhead = order > 0;
-    if (isReplicaBehind && !call.isRepeated) {
-      calls.repair(
-          pending.replica(), pending.round(), MapHeader.keyOf(map), newestHeader.orElseThrow());
-      return;
-    }
-    newestHeader = isReplicaAhead ? replicaHeader : newestHeader;
-    if (isReplicaAhead && hasCountedReply && restarts++ < MAX_RESTARTS) {
-      currentRead.refuse(Refusal.internal("the read has started over"));
-      currentRead = readFactory.get();
-      hasCountedReply = false;
-      forwardEffects(currentRead, currentRead.begin());
-    } else {
-      hasCountedReply = true;
-    }
-    deliver(call, reply);
+  private boolean hideTheSame(Header one, Header other) {
+    return one.state().header().rangeVersion().equals(other.state().header().rangeVersion())
+        && !mayBeDeleted(one, other)
+        && !mayBeDeleted(other, one);
   }
 
-  private void deliver(Call call, ReplicaReply reply) {
-    forwardEffects(call.read, call.read.onReply(call.ask.call(), reply));
+  /**
+   * Returns whether the replica with {@code other} may have removed the tombstone of {@code one}.
+   */
+  private boolean mayBeDeleted(Header one, Header other) {
+    return other.record.isEmpty()
+        && one.record
+            .filter(stored -> OldValues.isOldValue(stored.header(), context.nowUnixSeconds()))
+            .isPresent();
+  }
+
+  private void readHeader() {
+    currentRead.refuse(Refusal.internal("the read has started over"));
+    state = State.READING_HEADER;
+    fieldHeaders.clear();
+    currentRead =
+        new StoredRecordCoordination(
+            MapHeader.keyOf(map),
+            Map.of(),
+            context,
+            record -> header = headerOf(record, /* hasExpired= */ false));
+    askFirst();
   }
 
   @Override
@@ -124,25 +228,75 @@ final class MapHeaderAgreement extends Coordination {
   }
 
   private void forwardEffects(Coordination read, List<CoordinatorEffect> effects) {
+    List<CoordinatorEffect.Ask> withheld = new ArrayList<>(0);
     for (CoordinatorEffect effect : effects) {
       switch (effect) {
-        case CoordinatorEffect.Ask ask -> send(new Call(read, ask, /* isRepeated= */ false));
+        case CoordinatorEffect.Ask ask when spreadsExpiry(read, ask.request()) -> withheld.add(ask);
+        case CoordinatorEffect.Ask ask -> {
+          calls.ask(ask.replica(), Purpose.QUERY, sentCalls.size(), ask.request());
+          sentCalls.add(new Call(read, ask));
+        }
         case CoordinatorEffect.WakeAfter(int timerId, var delay) -> {
           calls.wakeAfter(timers.size(), delay);
           timers.add(new Timer(read, timerId));
         }
         case CoordinatorEffect.Answer(var response) -> {
           if (read.equals(currentRead)) {
-            calls.answer(response);
+            onAnswer(response);
           }
         }
       }
     }
+    for (CoordinatorEffect.Ask ask : withheld) {
+      forwardEffects(
+          read, read.onReply(ask.call(), new ReplicaReply.Answered(WriteCoordination.DONE)));
+    }
   }
 
-  private void send(Call call) {
-    calls.ask(call.ask.replica(), Purpose.QUERY, sentCalls.size(), call.ask.request());
-    sentCalls.add(call);
+  /**
+   * Returns whether a repair may store what a replica has only concluded from the map's TTL. An
+   * unfinished update may still renew that TTL. The tombstone for an old value is 1 above its
+   * version.
+   */
+  private boolean spreadsExpiry(Coordination read, ReplicaRequest request) {
+    return request instanceof ReplicaRequest.Repair(var unused, var record)
+        && record.header().kind() == PayloadKind.TOMBSTONE
+        && read instanceof MapReadCoordination
+        && expiredUpTo.containsKey(read)
+        && record.header().payloadVersion().micros() <= expiredUpTo.get(read).micros() + 1;
+  }
+
+  private void onAnswer(StorageResponse response) {
+    Optional<HeaderTtl> ttl = MapState.of(header.record).ttl();
+    if (!(response instanceof StorageResponse.Succeeded(Answer answer, var unused))) {
+      calls.answer(response);
+    } else if (state == State.READING_HEADER) {
+      state = State.CONFIRMED;
+      currentRead = readFactory.get();
+      askFirst();
+    } else if (isForClient && ttl.isPresent()) {
+      calls.answer(
+          StorageResponse.of(
+              FieldAnswers.under(ttl.get(), header.hasExpired, valueVersionOf(answer), answer)));
+    } else {
+      calls.answer(response);
+    }
+  }
+
+  /** The answer may be that of a quorum which lacks a write that another replica has reported. */
+  private RecordVersion valueVersionOf(Answer answer) {
+    if (answer instanceof Answer.Found(var found) && found.isPresent()) {
+      fieldHeaders.removeIf(field -> field.payloadVersion().isAfter(found.get().version()));
+    } else if (answer instanceof Answer.Expires(var expiration) && expiration.isPresent()) {
+      RecordVersion answered =
+          fieldHeaders.stream()
+              .filter(field -> field.expiration().equals(expiration.get()))
+              .map(RecordHeader::version)
+              .max(Comparator.naturalOrder())
+              .orElse(RecordVersion.NONE);
+      fieldHeaders.removeIf(field -> field.payloadVersion().isAfter(answered));
+    }
+    return valueVersion();
   }
 
   @Override

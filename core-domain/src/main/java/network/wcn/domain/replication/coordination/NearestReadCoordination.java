@@ -21,9 +21,9 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * Answers a read from one replica, which {@link NearestRead} has allowed. If that replica fails or
  * is slow, a majority answers instead.
  *
- * <p>One replica cannot notice that it has missed a write. The read plan occasionally selects all
- * replicas. Such a read is repeated on all of them after the client has its answer, which repairs
- * the records that are read often.
+ * <p>A replica is not told of a missed write if its coordinator crashes. So the read plan
+ * occasionally selects all replicas. Such a read is repeated on all of them after the client has
+ * its answer, which repairs the records that are read often.
  */
 final class NearestReadCoordination extends Coordination {
   private static final Duration FALLBACK_DELAY = Duration.ofMillis(250);
@@ -43,12 +43,6 @@ final class NearestReadCoordination extends Coordination {
     this.read = read;
     this.replica = replica;
     this.majorityRead = majorityRead;
-  }
-
-  /** Keeps map headers in the replies, because the fallback to a majority compares them. */
-  @Override
-  boolean comparesMapHeaders() {
-    return true;
   }
 
   @Override
@@ -91,8 +85,7 @@ final class NearestReadCoordination extends Coordination {
         && key.view().covers(selection)
         && key.log().holds() != LogStatus.Holds.SOME) {
       long nowMillis = ReplicaTime.of(key.clockUnixMillis(), context.nowUnixSeconds());
-      return Optional.of(
-          new Answer.Snapshot(key.view().snapshot(context.nowUnixSeconds()).at(nowMillis)));
+      return Optional.of(new Answer.Snapshot(key.view().snapshotAt(nowMillis)));
     }
     return Optional.empty();
   }

@@ -35,6 +35,8 @@ record PageDigest(ReplicaMetadata.OfDigest digest, @Nullable MapPage page) {
       case ReplicaMetadata.KeyPromise unused -> Optional.empty();
       case ReplicaMetadata.BesideKeyLog unused -> Optional.empty();
       case ReplicaMetadata.UnderMapHeader unused -> Optional.empty();
+      case ReplicaMetadata.UnderExpiredMapHeader unused -> Optional.empty();
+      case ReplicaMetadata.OfFields unused -> Optional.empty();
     };
   }
 

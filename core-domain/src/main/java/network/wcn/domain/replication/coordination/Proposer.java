@@ -380,6 +380,11 @@ abstract sealed class Proposer extends Coordination
     }
   }
 
+  /** Grants a request that takes several steps the full number of ballots for the next one. */
+  final void resetBallotCount() {
+    ballotCount = 0;
+  }
+
   /** Starts over at once, with the next ballot. */
   final void prepareAgain() {
     retryAbove(ballot(), Duration.ZERO);

@@ -50,7 +50,7 @@ final class StoredRecordCoordination extends Coordination {
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    read.onReply(call, referenceReplies.check(call.replica(), reply));
+    read.onReply(call, referenceReplies.check(call.replica(), reply.withoutMapHeader()));
   }
 
   @Override

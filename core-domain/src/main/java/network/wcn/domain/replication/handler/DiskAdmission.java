@@ -12,6 +12,7 @@ import network.wcn.domain.maintenance.DiskBudget.Level;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -159,16 +160,22 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   }
 
   private static Level levelForHeader(Optional<StoredRecord> before, StoredRecord after) {
+    MapHeader old = MapHeader.of(before);
+    MapState next = MapState.of(Optional.of(after));
+    // A header of format 2 is also rewritten by a purge, and with every value of its map.
+    boolean setsNoTtl =
+        next.isFormat2()
+            && (next.ttl().isEmpty() || next.header().expiration().equals(old.expiration()));
     return after.payload().isEmpty()
-            || MapHeader.of(Optional.of(after))
-                .clearedAt()
-                .isAfter(MapHeader.of(before).clearedAt())
+            || next.header().clearedAt().isAfter(old.clearedAt())
+            || setsNoTtl
         ? Level.DELETES_OF_STORED_VALUES
         : Level.DELETES_AND_TTLS;
   }
 
   private static boolean showsNoValue(KeyView view) {
     return view.leading().isEmpty()
+        && MapState.of(view.header()).hidesFieldsFrom().isEmpty()
         && view.end() != KeyView.End.GAVE_UP
         && view.named().stream()
             .flatMap(Optional::stream)

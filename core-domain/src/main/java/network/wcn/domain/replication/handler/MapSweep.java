@@ -10,6 +10,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
@@ -17,9 +18,9 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 
 /**
- * Stores the result of a {@link MapHeader}'s range writes in the map's fields, a page at a time.
- * Readers already see that result. But GC examines each record in isolation, so it needs the result
- * in order to free a cleared map, and to keep one whose TTL was extended.
+ * Stores the result of the range writes in a header of format 1 in the map's fields, a page at a
+ * time. Readers already see that result. But GC examines each record in isolation, so it needs the
+ * result in order to free a cleared map, and to keep one whose TTL was extended.
  *
  * <p>A database keeps the list of pending sweeps in an internal map. An entry is stored in the same
  * batch as the header, so a restart cannot lose it.
@@ -28,7 +29,7 @@ import network.wcn.domain.record.StoredRecord;
  * @param after the last field that has been swept
  */
 public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after) {
-  private static final MapKey PENDING_SWEEPS =
+  public static final MapKey PENDING_SWEEPS =
       new MapKey(Namespace.OF_NODES, Bytes.utf8("maps to sweep"));
   private static final int PAGE_FIELDS = 512;
   private static final int PAGE_BYTES = 4 << 20;
@@ -39,6 +40,7 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
   /** Returns the sweep that has to be listed when {@code incoming} is stored at {@code key}. */
   public static Optional<MapSweep> neededFor(RecordKey key, StoredRecord incoming) {
     return MapHeader.mapOf(key)
+        .filter(unused -> !MapState.of(Optional.of(incoming)).isFormat2())
         .map(map ->
             new MapSweep(map, MapHeader.of(Optional.of(incoming)).rangeVersion(), Optional.empty()))
         .filter(sweep -> !sweep.version.isNone());
@@ -52,9 +54,7 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
         Optional.empty(),
         (name, header, size, value) -> {
           if (header.kind() == PayloadKind.VALUE && name.size() >= Namespace.SIZE_BYTES) {
-            Namespace namespace = Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES));
-            MapKey map = new MapKey(namespace, name.slice(Namespace.SIZE_BYTES, name.size()));
-            listed.add(new MapSweep(map, header.version(), Optional.empty()));
+            listed.add(new MapSweep(mapOf(name), header.version(), Optional.empty()));
           }
           return true;
         });
@@ -63,7 +63,17 @@ public record MapSweep(MapKey map, RecordVersion version, Optional<Bytes> after)
 
   /** Returns where this sweep is listed. */
   public RecordKey entryKey() {
-    return PENDING_SWEEPS.field(map.namespace().toBytes().concat(map.key()));
+    return PENDING_SWEEPS.field(nameOf(map));
+  }
+
+  static Bytes nameOf(MapKey map) {
+    return map.namespace().toBytes().concat(map.key());
+  }
+
+  static MapKey mapOf(Bytes name) {
+    return new MapKey(
+        Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES)),
+        name.slice(Namespace.SIZE_BYTES, name.size()));
   }
 
   /** Returns the record that lists this sweep. */

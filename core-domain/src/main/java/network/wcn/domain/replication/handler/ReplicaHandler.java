@@ -2,6 +2,7 @@ package network.wcn.domain.replication.handler;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
@@ -23,6 +24,7 @@ import network.wcn.domain.replication.paxos.KeyAcceptor;
 import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.replication.paxos.LocalKeyDecision;
 import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 
@@ -34,9 +36,14 @@ import network.wcn.domain.verified.SignatureCheck;
  *
  * @param reads serves reads from the database's records, and knows which shards are incomplete
  * @param missing the shards that await a rebuild; while there are any, keys are not listed
+ * @param gcUnixSeconds the time that decides for GC what has expired
  * @see "docs/internals/read-write-path.md"
  */
-public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing) {
+public record ReplicaHandler(
+    StorageReads reads,
+    Supplier<MissingShards> missing,
+    FieldSummaries summaries,
+    LongSupplier gcUnixSeconds) {
 
   /** Returns what to do for a message from a node. Does not read the store. */
   public ReplicaStep handle(StorageRequest message, long clockUnixMillis) {
@@ -63,9 +70,17 @@ public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing
       case ReplicaRequest.ReadKey read -> new ReplicaStep.ReadKey(read, reads);
       case ReplicaRequest.KeyPaxos paxos ->
           new ReplicaStep.CommitGuarded(request, new KeyAcceptor(paxos, reads, clockUnixMillis));
-      case ReplicaRequest.DecideKey(var operation, long now) ->
+      case ReplicaRequest.DecideKey decide ->
           new ReplicaStep.CommitGuarded(
-              request, new LocalKeyDecision(operation, reads, now, clockUnixMillis));
+              request,
+              new LocalKeyDecision(
+                  decide.operation(),
+                  decide.hasHeaderTtls(),
+                  reads,
+                  decide.nowUnixSeconds(),
+                  clockUnixMillis));
+      case ReplicaRequest.ScanFields scan ->
+          new ReplicaStep.ScanFields(PurgeList.limitedTo(scan, gcUnixSeconds), reads, summaries);
       // Nodes list their own namespace to find out whether a database supports listings.
       case ReplicaRequest.ListKeys(var list, var unused)
           when list.namespace().equals(Namespace.OF_NODES) ->
@@ -89,10 +104,11 @@ public record ReplicaHandler(StorageReads reads, Supplier<MissingShards> missing
               new Operation.Del(paxos.key(), paxos.ballot()), nowUnixSeconds);
       case ReplicaRequest.KeyPaxos paxos ->
           checkUpdate(KeySelection.of(paxos.key()), paxos.ballot(), nowUnixSeconds);
-      case ReplicaRequest.DecideKey(var update, var unused) ->
+      case ReplicaRequest.DecideKey(var update, var unused, var unusedFormat) ->
           checkUpdate(update.selection(), update.id().time(), nowUnixSeconds);
       case ReplicaRequest.Read unused -> Optional.empty();
       case ReplicaRequest.ReadKey unused -> Optional.empty();
+      case ReplicaRequest.ScanFields unused -> Optional.empty();
       case ReplicaRequest.Decide unused -> Optional.empty();
       case ReplicaRequest.ListKeys unused -> Optional.empty();
     };

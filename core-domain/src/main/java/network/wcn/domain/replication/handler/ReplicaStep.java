@@ -3,18 +3,22 @@ package network.wcn.domain.replication.handler;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.paxos.FieldScans;
 import network.wcn.domain.replication.paxos.KeyReads;
 import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.domain.verified.SignedWrite;
@@ -89,6 +93,26 @@ public sealed interface ReplicaStep {
     }
   }
 
+  /** A search for the fields that a change of a whole map has to rewrite. */
+  record ScanFields(ReplicaRequest.ScanFields request, StorageReads reads, FieldSummaries summaries)
+      implements Read {
+    /** Returns a count, which reads the same records. */
+    @Override
+    public Operation operation() {
+      return new Operation.HCard(request.map().namespace(), request.map().key());
+    }
+
+    @Override
+    public StorageResponse answer(
+        RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
+      // The summaries need a reader that sees all writes so far, which a shared snapshot may not.
+      return reads.isComplete(KeySelection.of(request.map()).single())
+          ? ReplicaMessages.reply(
+              FieldScans.answer(request, reads.records(), reads.limits(), summaries))
+          : StorageResponse.of(Refusal.refilling());
+    }
+  }
+
   /** Respond with {@link #answer}, on a thread that may scan the store for a long time. */
   record ScanKeys(Operation.ListKeys list, ExactExpiry now, Supplier<MissingShards> missing)
       implements Serve {
@@ -96,7 +120,7 @@ public sealed interface ReplicaStep {
     public StorageResponse answer(KeyScan.Records records) {
       return KeyScan.answer(
           list,
-          records.withMapHeaders(list.namespace(), now.records()).withExactExpiry(now),
+          records.withMapHeaders(list.namespace(), now).withExactExpiry(now),
           missing,
           now.nowUnixSeconds());
     }

@@ -17,11 +17,10 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.ExactExpiry;
@@ -63,11 +62,10 @@ public final class KeyScan {
           walk(shards, from, (key, record) -> visitor.test(key, expiry.applyTo(record)));
     }
 
-    /** Returns these records with the range writes of the maps in {@code namespace} applied. */
-    default Records withMapHeaders(Namespace namespace, RecordReader headers) {
-      Map<MapKey, MapHeader> headerCache = new HashMap<>();
-      Function<MapKey, MapHeader> readHeader =
-          map -> MapHeader.of(headers.read(MapHeader.keyOf(map)));
+    /** Returns these records with the headers of the maps in {@code namespace} applied. */
+    default Records withMapHeaders(Namespace namespace, ExactExpiry now) {
+      Map<MapKey, MapState> states = new HashMap<>();
+      Function<MapKey, MapState> readState = map -> MapState.read(now.records(), map);
       return (shards, from, visitor) ->
           walk(
               shards,
@@ -76,8 +74,16 @@ public final class KeyScan {
                   visitor.test(
                       key,
                       key instanceof RecordKey.Field field && key.namespace().equals(namespace)
-                          ? headerCache.computeIfAbsent(field.map(), readHeader).appliedTo(record)
+                          ? under(states.computeIfAbsent(field.map(), readState), record, now)
                           : record));
+    }
+
+    /** This replica may have missed a renewal, so the field of an expired map is only in doubt. */
+    private static StoredRecord under(MapState state, StoredRecord stored, ExactExpiry now) {
+      StoredRecord field = state.header().appliedTo(stored);
+      return now.hasExpired(state) && field.isLive(now.nowUnixSeconds())
+          ? StoredRecord.bareExpiration(field.header().expiration(), field.header().version())
+          : field;
     }
 
     /** Returns the records of an in-memory map, which must be sorted in that same order. */

@@ -8,8 +8,10 @@ import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -118,14 +120,24 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
             statusOfKeyLog(record, stored, expiry.nowUnixSeconds())));
   }
 
-  /** Returns the status of the {@link KeyLog} whose updates may also write {@code record}. */
+  /**
+   * Returns the status of the {@link KeyLog} whose updates may also write {@code record}. For a
+   * field whose map may have expired it is never settled, so that the coordinator reads the field
+   * together with the current header.
+   */
   static LogStatus statusOfKeyLog(
       RecordKey record, Function<RecordKey, Optional<StoredRecord>> stored, long nowUnixSeconds) {
-    return KeyAcceptor.statusOf(
-        new MapKey(record.namespace(), record.key()),
-        stored,
-        key -> stored.apply(key).map(StoredRecord::header),
-        nowUnixSeconds);
+    MapKey map = new MapKey(record.namespace(), record.key());
+    LogStatus status =
+        KeyAcceptor.statusOf(
+            map, stored, key -> stored.apply(key).map(StoredRecord::header), nowUnixSeconds);
+    boolean mayHaveExpired =
+        record instanceof RecordKey.Field
+            && MapState.of(stored.apply(MapHeader.keyOf(map)))
+                .hasExpired((nowUnixSeconds + 1) * 1_000);
+    return mayHaveExpired
+        ? new LogStatus(status.accepted(), status.promised(), LogStatus.Holds.SOME)
+        : status;
   }
 
   /** Returns the status of the log of {@code record} at this replica. */

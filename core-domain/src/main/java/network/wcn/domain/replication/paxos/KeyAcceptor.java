@@ -39,7 +39,7 @@ public record KeyAcceptor(
    * How many deleted or expired fields a scan may skip. A scan delays all writes of the database.
    * The coordinator does longer scans itself.
    */
-  private static final int MAX_DEAD_FIELDS = 2_048;
+  static final int MAX_DEAD_FIELDS = 2_048;
 
   @Override
   public long sizeBytes() {
@@ -120,7 +120,7 @@ public record KeyAcceptor(
         clockUnixMillis);
   }
 
-  static Optional<KeyView> view(
+  private static Optional<KeyView> view(
       KeySelection selection,
       Detail detail,
       long viewUnixMillis,

@@ -210,19 +210,26 @@ public record KeyLog(
     if (newWrites.isEmpty()) {
       throw new InvariantException("an applied update has no writes");
     }
-    RecordVersion written = RecordVersion.NONE;
-    for (StoredRecord write : newWrites.values()) {
-      RecordVersion version = write.header().version();
-      written = version.isAfter(written) ? version : written;
-    }
     return new KeyLog(
-            newWrites,
-            request.id().time(),
-            written.isAfter(latest) ? written : latest,
-            outcomes,
-            horizon,
-            turn.filter(request.turn()::precedes))
-        .withOutcome(new Outcome(request.id(), written));
+            Map.of(), writtenAt, latest, outcomes, horizon, turn.filter(request.turn()::precedes))
+        .withWrites(newWrites, request.id().time())
+        .withOutcome(new Outcome(request.id(), highestVersionOf(newWrites)));
+  }
+
+  /** Returns the log after writes that decide no client's request. */
+  KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, RecordVersion time) {
+    RecordVersion written = highestVersionOf(newWrites);
+    return new KeyLog(
+        newWrites, time, written.isAfter(latest) ? written : latest, outcomes, horizon, turn);
+  }
+
+  private static RecordVersion highestVersionOf(Map<RecordKey, StoredRecord> records) {
+    RecordVersion highest = RecordVersion.NONE;
+    for (StoredRecord record : records.values()) {
+      RecordVersion version = record.header().version();
+      highest = version.isAfter(highest) ? version : highest;
+    }
+    return highest;
   }
 
   /** Returns the log after {@code request} was not applied. */

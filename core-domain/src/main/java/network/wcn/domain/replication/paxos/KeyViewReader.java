@@ -12,8 +12,10 @@ import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapHeaderReader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
@@ -37,6 +39,7 @@ final class KeyViewReader implements FieldVisitor {
   private final long unixSeconds;
   private final List<MapEntry> leading = new ArrayList<>();
   private MapHeader mapHeader = MapHeader.NONE;
+  private Optional<HeaderTtl> passedTtl = Optional.empty();
   private int deadFieldsLeft;
   private long sizeBytes;
   private long skippedHash;
@@ -63,7 +66,9 @@ final class KeyViewReader implements FieldVisitor {
   /** Returns the view, or empty if it has more than {@code maxBytes}. */
   Optional<KeyView> read(RecordReader stored, long maxBytes) {
     Optional<StoredRecord> header = stored.read(MapHeader.keyOf(selection.key()));
-    mapHeader = MapHeader.of(header);
+    MapState state = MapState.of(header);
+    mapHeader = state.header();
+    passedTtl = state.ttl().filter(ttl -> ttl.hasPassed(unixMillis));
     RecordReader records = MapHeaderReader.of(stored, mapHeader);
     List<Optional<StoredRecord>> named = new ArrayList<>();
     boolean hasLiveField = false;
@@ -73,7 +78,9 @@ final class KeyViewReader implements FieldVisitor {
       named.add(record);
       hasLiveField |=
           key instanceof RecordKey.Field
-              && record.filter(field -> field.isLive(unixSeconds)).isPresent();
+              && record
+                  .filter(field -> field.isLive(unixSeconds) && !hasExpiredWithMap(field.header()))
+                  .isPresent();
       if (sizeBytes > maxBytes) {
         return Optional.empty();
       }
@@ -108,8 +115,10 @@ final class KeyViewReader implements FieldVisitor {
   @Override
   public boolean visit(Bytes field, RecordHeader header, int size, Supplier<Bytes> payload) {
     if (header.kind() != PayloadKind.VALUE
+        || hasExpiredWithMap(header)
         || !mapHeader.isFieldLive(header.expiration(), unixMillis)) {
-      if (header.mayExtendValue(unixSeconds) || wasRecentlyLive(header)) {
+      if (!hasExpiredWithMap(header)
+          && (header.mayExtendValue(unixSeconds) || wasRecentlyLive(header))) {
         skippedHash +=
             Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()) ^ header.version().micros();
       }
@@ -132,5 +141,11 @@ final class KeyViewReader implements FieldVisitor {
     long earlierMillis = (unixSeconds - KeyView.JUST_EXPIRED_SECONDS) * 1_000;
     return header.kind() == PayloadKind.VALUE
         && mapHeader.isFieldLive(header.expiration(), earlierMillis);
+  }
+
+  private boolean hasExpiredWithMap(RecordHeader field) {
+    return passedTtl.isPresent()
+        && field.kind() == PayloadKind.VALUE
+        && !field.payloadVersion().isAfter(passedTtl.get().covers());
   }
 }

@@ -13,9 +13,7 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
-import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
-import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.StorageReads;
@@ -28,7 +26,11 @@ import network.wcn.domain.replication.reads.StorageReads;
  * @param clockUnixMillis the database's time
  */
 public record LocalKeyDecision(
-    Operation.UpdateKey request, StorageReads database, long nowUnixSeconds, long clockUnixMillis)
+    Operation.UpdateKey request,
+    boolean hasHeaderTtls,
+    StorageReads database,
+    long nowUnixSeconds,
+    long clockUnixMillis)
     implements GuardedWrite {
   private static final Result UNDECIDED =
       new Result(Map.of(), StorageResponse.of(LocalDecision.DECLINED));
@@ -54,19 +56,21 @@ public record LocalKeyDecision(
     Optional<KeyLog> log =
         KeyLog.of(selection.key(), state, nowUnixSeconds)
             .filter(keyLog -> keyLog.heldBy(records::readHeader) == LogStatus.Holds.ALL);
-    Optional<KeyView> view =
-        KeyAcceptor.view(
-                selection, Detail.HEADERS, viewUnixMillis, records, RequestLimits.MAX_RECORD_BYTES)
-            .filter(keyView -> keyView.covers(selection));
-    if (log.isEmpty()
-        || view.isEmpty()
-        || !database.isComplete(stateKey)
-        || !selection.named().stream().allMatch(key -> isSettled(key, stored))) {
+    if (log.isEmpty() || !database.isComplete(stateKey)) {
       return UNDECIDED;
     }
     long now = ReplicaTime.ofUpdate(List.of(clockUnixMillis), nowUnixSeconds);
-    KeyDecision.Proposal chosen =
-        new KeyDecision(request, log.get(), view.get(), viewUnixMillis, now).decide();
+    Optional<KeyStep.Proposal> proposal =
+        new LocalKeySteps(records, viewUnixMillis, KeyAcceptor.MAX_DEAD_FIELDS)
+            .decide(
+                selection,
+                key -> isSettled(key, stored),
+                view ->
+                    new KeyDecision(request, log.get(), view, viewUnixMillis, now, hasHeaderTtls));
+    if (proposal.flatMap(KeyStep.Proposal::response).isEmpty()) {
+      return UNDECIDED;
+    }
+    KeyStep.Proposal chosen = proposal.orElseThrow();
     if (request.turn().delay(log.get().turn(), chosen.log().turn()).isPositive()) {
       return UNDECIDED;
     }
@@ -77,7 +81,7 @@ public record LocalKeyDecision(
     incoming.put(
         stateKey,
         chosen.log().stateWithoutWrites(ballot).orElseGet(() -> chosen.log().stateAt(ballot)));
-    return new Result(incoming, chosen.response());
+    return new Result(incoming, chosen.response().orElseThrow());
   }
 
   private boolean isSettled(RecordKey key, Function<RecordKey, Optional<StoredRecord>> stored) {

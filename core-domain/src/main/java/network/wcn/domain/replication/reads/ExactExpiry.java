@@ -5,6 +5,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
@@ -32,6 +33,12 @@ public record ExactExpiry(RecordReader records, long nowUnixSeconds, long clockU
         && expiration.unixMillis() % 1_000 != 0
         && expiration.unixMillis() <= clockUnixMillis
         && clockUnixMillis / 1_000 < nowUnixSeconds + IGNORED_FROM_SECONDS;
+  }
+
+  /** Returns whether the TTL in a map's header has passed. */
+  public boolean hasExpired(MapState map) {
+    return map.hasExpired(nowUnixSeconds * 1_000)
+        || (map.ttl().isPresent() && hasJustPassed(map.ttl().get().expiration()));
   }
 
   private RecordHeader applyTo(RecordHeader header) {

@@ -18,10 +18,12 @@ import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -66,9 +68,12 @@ public record StorageReads(
   }
 
   /**
-   * Answers a read as {@link #answer} does, but first applies the range writes of the {@link
-   * MapHeader}, and expires records to the millisecond by the database's clock ({@link
-   * ExactExpiry}).
+   * Answers a read as {@link #answer} does, but first applies the map's header, and expires records
+   * to the millisecond by the database's clock ({@link ExactExpiry}).
+   *
+   * <p>A coordinator that asks for metadata may repair other replicas with the answer. It therefore
+   * gets the stored expirations and the header, and applies the map's TTL itself. Only pages and
+   * counts leave out the fields of an expired map.
    */
   public StorageResponse answerAt(
       Operation.Read read, Optional<RequestTrailer.Read> requested, long clockUnixMillis) {
@@ -78,17 +83,44 @@ public record StorageReads(
                 && recordRead.recordKey() instanceof RecordKey.Single
             ? Optional.empty()
             : records.read(MapHeader.keyOf(new MapKey(read.namespace(), read.key())));
-    MapHeader mapHeader = MapHeader.of(header);
+    MapState map = MapState.of(header);
+    boolean hasExpired =
+        header.isPresent() && new ExactExpiry(records, now, clockUnixMillis).hasExpired(map);
+    MapState applied =
+        hasExpired && (requested.isEmpty() || read instanceof Operation.MapRead)
+            ? map.expired()
+            : map;
     RecordReader visible =
-        new ExactExpiry(MapHeaderReader.of(records, mapHeader), now, clockUnixMillis);
-    StorageResponse response = from(visible, isOverdue).answer(read, requested, now);
-    return !mapHeader.rangeVersion().isNone()
-            && response instanceof StorageResponse.Succeeded(var answer, var metadata)
-        ? new StorageResponse.Succeeded(
-            answer,
-            metadata.map(readMetadata ->
-                new ReplicaMetadata.UnderMapHeader(readMetadata, header.orElseThrow())))
-        : response;
+        new ExactExpiry(MapHeaderReader.of(records, applied.header()), now, clockUnixMillis);
+    // The header travels with the metadata, so that cannot be left out as the reference does.
+    Supplier<ReferenceOrigin> shownOrigin = map.isFormat2() ? () -> ReferenceOrigin.NONE : origin;
+    StorageResponse response =
+        new StorageReads(visible, limits, missing, isOverdue, shownOrigin, gcHorizonSeconds)
+            .answer(read, requested, now);
+    if (header.isEmpty()
+        || !(response instanceof StorageResponse.Succeeded(var answer, var metadata))) {
+      return response;
+    }
+    if (metadata.isEmpty()) {
+      return StorageResponse.of(
+          map.ttl()
+              .map(ttl -> FieldAnswers.under(ttl, hasExpired, valueVersionOf(read), answer))
+              .orElse(answer));
+    }
+    var underHeader = new ReplicaMetadata.UnderMapHeader(metadata.get(), header.get());
+    return new StorageResponse.Succeeded(
+        answer,
+        Optional.of(
+            hasExpired ? new ReplicaMetadata.UnderExpiredMapHeader(underHeader) : underHeader));
+  }
+
+  private RecordVersion valueVersionOf(Operation.Read read) {
+    return read instanceof Operation.RecordRead field
+        ? records
+            .readHeader(field.recordKey())
+            .map(RecordHeader::payloadVersion)
+            .orElse(RecordVersion.NONE)
+        : RecordVersion.NONE;
   }
 
   /**

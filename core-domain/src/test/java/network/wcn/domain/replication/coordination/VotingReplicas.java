@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -74,6 +76,7 @@ final class VotingReplicas implements RepairBudget {
   ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
   int calls;
+  long now = NOW;
 
   /**
    * The free permits for background repairs. While one is taken, a run goes on after its answer.
@@ -96,17 +99,23 @@ final class VotingReplicas implements RepairBudget {
   }
 
   StorageResponse run(Operation operation) {
-    long nanos = NOW * 1_000_000_000;
+    return run(operation, context -> Coordination.of(operation, context, view));
+  }
+
+  /** Runs another coordination on the replicas of {@code operation}. */
+  StorageResponse run(
+      Operation operation, Function<CoordinationContext, Coordination> coordination) {
+    long nanos = now * 1_000_000_000;
     var context =
         new CoordinationContext(
             view.schedule().effectiveVersion(nanos),
-            NOW,
+            now,
             isSingle ? new MajorityQuorum(List.of(0)) : Quorum.of(view, operation, nanos),
             isSingle
                 ? ReadPlan.ofAll(List.of(0))
                 : new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
             this);
-    Coordination machine = Coordination.of(operation, context, view);
+    Coordination machine = coordination.apply(context);
     List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
     int permitsBefore = repairPermits;
     Optional<StorageResponse> answer = Optional.empty();
@@ -149,8 +158,13 @@ final class VotingReplicas implements RepairBudget {
     if (isEarlier && request.isExtension()) {
       return ReplicaMessages.NOT_UNDERSTOOD;
     }
-    long clockMillis = NOW * 1_000 + clocksAheadMillis.getOrDefault(replica, 0);
-    ReplicaHandler handler = new ReplicaHandler(readsOf(replica), readsOf(replica).missing());
+    long clockMillis = now * 1_000 + clocksAheadMillis.getOrDefault(replica, 0);
+    ReplicaHandler handler =
+        new ReplicaHandler(
+            readsOf(replica),
+            readsOf(replica).missing(),
+            new FieldSummaries(),
+            () -> Long.MAX_VALUE);
     return switch (handler.handle(request, clockMillis)) {
       case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
           StorageResponse.of(LocalDecision.DECLINED);
@@ -202,7 +216,7 @@ final class VotingReplicas implements RepairBudget {
         () -> Long.MAX_VALUE);
   }
 
-  private record Reader(Map<RecordKey, StoredRecord> store) implements RecordReader {
+  private record Reader(NavigableMap<RecordKey, StoredRecord> store) implements RecordReader {
     @Override
     public Optional<StoredRecord> read(RecordKey key) {
       return Optional.ofNullable(store.get(key));
@@ -215,7 +229,7 @@ final class VotingReplicas implements RepairBudget {
 
     @Override
     public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
-      for (var entry : store.entrySet()) {
+      for (var entry : store.tailMap(map.field(Bytes.empty()), true).entrySet()) {
         if (entry.getKey() instanceof RecordKey.Field field
             && field.map().equals(map)
             && after.stream()

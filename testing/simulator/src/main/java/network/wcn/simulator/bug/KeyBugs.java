@@ -36,12 +36,11 @@ final class KeyBugs {
               "true"),
           bug("differingViewsAreNotRead", 1, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
-                  "aWriteAfterAClearIsBackdated",
-                  0,
-                  "KeyDecision",
-                  "Math.max(currentMicros, rangeFloor.micros())",
-                  "currentMicros")
-              .under(Hazard.RANGE_WRITES),
+              "aWriteAfterAClearIsBackdated",
+              0,
+              "KeyWrites",
+              "Math.max(currentMicros, recordFloor.micros())",
+              "currentMicros"),
           bug(
                   "aReadOvertakesALocalUpdate",
                   257,
@@ -52,10 +51,42 @@ final class KeyBugs {
           bug(
                   "aLegacyTtlIsIgnored",
                   2,
-                  "MapDraft",
-                  "applies ? legacyTtls.ofMap()",
-                  "false ? legacyTtls.ofMap()")
+                  "NoteConversion",
+                  "witness.isPresent() ? notes.ofMap()",
+                  "false ? notes.ofMap()")
               .under(Hazard.OLDER_HASHES),
+          bug(
+              "anExpiryIsNotMadeFinal",
+              0,
+              "KeyWrites",
+              "MapState.of(view.header()).at(nowUnixMillis)",
+              "MapState.of(view.header())"),
+          bug(
+              "aNewFieldEscapesTheTtlOfItsHash",
+              0,
+              "HeaderTtl",
+              "List.of(covers, field.version())",
+              "List.of(covers)"),
+          bug(
+              "aDeleteIgnoresTheVersionsOfPlainWrites",
+              0,
+              "FieldScanner",
+              "new RecordVersion(scanned.highestMicros()),",
+              "RecordVersion.NONE,"),
+          bug(
+                  "aCopiedTtlIsTakenForAFieldsOwn",
+                  0,
+                  "FieldFilter",
+                  "!ofField.isExact() || isCopy(ofField)",
+                  "!ofField.isExact()")
+              .under(Hazard.FORMAT_1_HEADERS),
+          bug(
+                  "aLateGatewayGoesOnUsingNotes",
+                  0,
+                  "FormatSwitch",
+                  "usesTtlNote(operation) && releases.hasHeaderTtls()",
+                  "false")
+              .under(Hazard.LATE_GATEWAYS),
           bug("aRangeWriteIsNeverSwept", 49, "MapSweep", "!sweep.version.isNone()", "false")
               .under(Hazard.RANGE_WRITES));
 

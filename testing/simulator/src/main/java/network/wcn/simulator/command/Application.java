@@ -14,6 +14,7 @@ import network.wcn.client.internal.operation.OperationRunner;
 import network.wcn.client.internal.operation.UpdateQueues;
 import network.wcn.client.internal.time.NetworkTime;
 import network.wcn.client.internal.time.WriteClock;
+import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.client.ClientResult;
 import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.identity.Namespace;
@@ -46,6 +47,7 @@ final class Application implements NetworkTime {
   private final WriteClock writeClock;
   private final UpdateQueues updates;
   private boolean hasAtomicKeys;
+  private boolean hasHeaderTtls;
   private long nextRefreshNanos;
 
   Application(
@@ -60,7 +62,8 @@ final class Application implements NetworkTime {
     this.clockErrorNanos = clockErrorNanos;
     this.clock = world.clocks.newClockAhead(clockErrorNanos);
     this.connections = new SimulatedClient(world, clock);
-    this.hasAtomicKeys = world.chain.isFinalized();
+    this.hasAtomicKeys = world.chain.hasAtomicKeys();
+    this.hasHeaderTtls = world.chain.isFinalized();
     this.nextRefreshNanos = random.nextLong(REFRESH_NANOS);
     this.writeClock = new WriteClock(this, random);
     Thresholds thresholds = world.conditions.thresholds();
@@ -154,11 +157,15 @@ final class Application implements NetworkTime {
                   writeClock.observe(operation, answer);
                   outcome.complete(answer);
                 }
-                case ClientResult.GivenUp(var last, int attempts) ->
-                    outcome.completeExceptionally(
-                        operation.isConditional() && hasUnknownOutcome
-                            ? Failures.unknownOutcome(last, attempts)
-                            : Failures.of(last, attempts));
+                case ClientResult.GivenUp(var last, int attempts) -> {
+                  if (last instanceof AttemptFailure.Refused(var refusal)) {
+                    writeClock.onRefused(operation, refusal);
+                  }
+                  outcome.completeExceptionally(
+                      operation.isConditional() && hasUnknownOutcome
+                          ? Failures.unknownOutcome(last, attempts)
+                          : Failures.of(last, attempts));
+                }
               }
             }));
     return outcome;
@@ -170,7 +177,20 @@ final class Application implements NetworkTime {
 
   /** Learns at once whether the release has been finalized. */
   void refresh() {
-    hasAtomicKeys = world.chain.isFinalized();
+    if (world.chain.isFinalized()) {
+      onHeaderTtls();
+    }
+  }
+
+  @Override
+  public void onHeaderTtls() {
+    hasAtomicKeys = true;
+    hasHeaderTtls = true;
+  }
+
+  @Override
+  public boolean hasHeaderTtls() {
+    return hasHeaderTtls;
   }
 
   boolean knowsOfAtomicKeys() {
@@ -180,7 +200,7 @@ final class Application implements NetworkTime {
   /** As in the real client, a use starts a refresh that is due, and gets the old answer. */
   @Override
   public boolean hasAtomicKeys() {
-    if (!hasAtomicKeys && world.nowNanos() >= nextRefreshNanos) {
+    if (!hasHeaderTtls && world.nowNanos() >= nextRefreshNanos) {
       nextRefreshNanos = world.nowNanos() + REFRESH_NANOS;
       world.after(10 * World.MILLI, this::refresh);
     }

@@ -74,12 +74,7 @@ public final class CommandWorkload {
     long smallMillis = random.nextLong(-300, 300);
     long largeMillis = WRONG_CLOCK_MILLIS.get(random.nextInt(WRONG_CLOCK_MILLIS.size()));
     boolean isWrong = mayBeWrong && world.conditions.has(Hazard.WRONG_CLIENT_CLOCKS);
-    // A gateway that is ahead of all servers, however little, can take a key for expired.
-    boolean mayBeAhead =
-        world.conditions.has(Hazard.WRONG_CLIENT_CLOCKS)
-            || world.conditions.has(Hazard.SERVER_CLOCK_SKEW);
-    return (isWrong ? largeMillis : mayBeAhead ? smallMillis : -Math.abs(smallMillis))
-        * World.MILLI;
+    return (isWrong ? largeMillis : smallMillis) * World.MILLI;
   }
 
   /** Starts callers within the next {@code lengthNanos}. Does not advance the time. */
@@ -127,6 +122,7 @@ public final class CommandWorkload {
   private boolean finalizeIfDue() {
     if (world.chain.isFinalized()
         || world.scenario.isMixed()
+        || world.conditions.has(Hazard.RANGE_WRITES)
         || periodsBeforeFinalizing-- > 0
         || callerCount > 0) {
       return false;
@@ -136,9 +132,7 @@ public final class CommandWorkload {
     if (!world.conditions.has(Hazard.LATE_GATEWAYS)) {
       applications.forEach(Application::refresh);
     }
-    if (!world.conditions.has(Hazard.OLDER_HASHES)) {
-      forgetKeys();
-    }
+
     return true;
   }
 
@@ -262,6 +256,7 @@ public final class CommandWorkload {
       liveKeys().forEach(this::readEachCopy);
     }
     keys.forEach(TestedKey::check);
+    Copies.checkPurged(world);
     return new SimulationReport(
         others.answered() + answered,
         others.failed() + failed,

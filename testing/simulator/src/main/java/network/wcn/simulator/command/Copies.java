@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
@@ -14,6 +15,8 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
@@ -22,6 +25,9 @@ import network.wcn.domain.replication.paxos.KeyReads;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.transfer.BackupCopy;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.SimulationException;
+import network.wcn.simulator.world.SimulatedChain;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedStore;
@@ -29,6 +35,9 @@ import network.wcn.simulator.world.World;
 
 /** Answers reads from one copy of the data, without the other replicas and without repairing it. */
 final class Copies {
+  /** By the database's GC clock. */
+  private static final long MAX_PURGE_DELAY_SECONDS = 86_400;
+
   private Copies() {}
 
   /** Returns each replica of the tested keys, and a restored network backup, by their names. */
@@ -53,6 +62,22 @@ final class Copies {
     SimulatedStore restored = backUpAndRestore(world, view);
     copies.put("a restored backup", operation -> answer(world, restored, operation));
     return copies;
+  }
+
+  /** Checks that no replica still stores a field that its header has hidden for long. */
+  static void checkPurged(World world) {
+    ClusterView view = world.chain.reader().read(world.chain.view()).orElseThrow();
+    for (int slot : view.primary().replicas(ShardId.of(Gateway.KEY)).slots()) {
+      SimulatedStore store = world.operator(slot).database.store;
+      for (Namespace namespace : SimulatedChain.NAMESPACES) {
+        MapState map = MapState.read(store, new MapKey(namespace, Gateway.KEY));
+        if (map.hidesFieldsFrom().orElse(Long.MAX_VALUE)
+            < world.operator(slot).database.gcUnixSeconds() - MAX_PURGE_DELAY_SECONDS) {
+          throw new SimulationException(
+              Guarantee.EACH_REPLICA_IS_COMPLETE, "operator " + slot + " has not purged " + map);
+        }
+      }
+    }
   }
 
   private static SimulatedStore backUpAndRestore(World world, ClusterView view) {
@@ -102,7 +127,7 @@ final class Copies {
     StorageResponse.Succeeded succeeded = (StorageResponse.Succeeded) response;
     return CompletableFuture.completedFuture(
         succeeded.metadata().orElse(null) instanceof ReplicaMetadata.OfKey ofKey
-            ? new Answer.Snapshot(ofKey.view().snapshot(nowSeconds).at(nowMillis))
+            ? new Answer.Snapshot(ofKey.view().snapshotAt(nowMillis))
             : succeeded.answer());
   }
 }

@@ -34,7 +34,7 @@ final class TestedKey {
   /** How long after a client has given up a coordinator may still decide its update. */
   private static final long LATE_DECISION_MILLIS = 15_000;
 
-  /** Plain reads count in seconds for large maps, and for the reference. */
+  /** Plain reads count in seconds beside the reference, and if a replica's clock is far off. */
   private static final long PLAIN_EXPIRY_MILLIS = 1_000;
 
   final String name;
@@ -63,6 +63,7 @@ final class TestedKey {
     final long beginNanos = world.nowNanos();
     final int firstReading = clockReadings.size();
     final long earliestMillis;
+    final boolean mayCapFieldTtls;
     Optional<List<String>> replies = Optional.empty();
     List<Long> readings = List.of();
     int end = Integer.MAX_VALUE;
@@ -73,6 +74,7 @@ final class TestedKey {
       this.application = application;
       this.step = step;
       this.guarantee = guarantee;
+      this.mayCapFieldTtls = !application.hasHeaderTtls();
       this.earliestMillis =
           isAtomic()
               ? unixMillis() - skewMillis()
@@ -100,7 +102,8 @@ final class TestedKey {
           end,
           earliestMillis,
           latestMillis,
-          readings.isEmpty() ? List.of(earliestMillis) : readings);
+          readings.isEmpty() ? List.of(earliestMillis) : readings,
+          mayCapFieldTtls);
     }
   }
 

@@ -5,16 +5,18 @@ package network.wcn.simulator.run;
  * run with all of them would rarely get far with any (swarm testing).
  */
 public enum Hazard {
-  /** Maps of a few fields count as large, so that deletes and TTL changes are range writes. */
+  /** The network stays finalized at 0.7.0, and maps of a few fields get its range writes. */
   RANGE_WRITES(/* isKnownToFail= */ true),
   /** The clocks of some gateways are wrong by seconds or minutes. */
-  WRONG_CLIENT_CLOCKS(/* isKnownToFail= */ true),
+  WRONG_CLIENT_CLOCKS(/* isKnownToFail= */ false),
   /** The servers' clocks differ by a fraction of a second, as in all runs without commands. */
-  SERVER_CLOCK_SKEW(/* isKnownToFail= */ true),
+  SERVER_CLOCK_SKEW(/* isKnownToFail= */ false),
   /** The release is finalized during the run, and the gateways go on using the older hashes. */
   OLDER_HASHES(/* isKnownToFail= */ false),
+  /** As {@link #OLDER_HASHES}, but the run begins with 0.7.0 finalized. */
+  FORMAT_1_HEADERS(/* isKnownToFail= */ false),
   /** The release is finalized during the run, and each gateway learns of that in its own time. */
-  LATE_GATEWAYS(/* isKnownToFail= */ true),
+  LATE_GATEWAYS(/* isKnownToFail= */ false),
   /** One machine runs a release before the finalized one, and is upgraded late. */
   OLD_MACHINE(/* isKnownToFail= */ false),
   /** A namespace is handed over to a key space, and one operator never learns of that. */

@@ -13,7 +13,8 @@ import network.wcn.domain.draft.DraftLimits;
  * @param pageEntries the most fields that a database returns in one call
  * @param callsInFlight how many parts of a batch a client sends at once
  * @param cacheSlots how many keys a client remembers for guessing
- * @param sweepDelayNanos how long a database waits before it stores a range write in the fields
+ * @param sweepDelayNanos how long a database waits before it stores a range write in the fields,
+ *     and a node before it purges a map
  */
 public record Thresholds(
     int rewrittenFields,

@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param earliestMillis the earliest Unix time at which the call may judge what has expired
  * @param latestMillis the latest such time
  * @param clockReadings the Unix times, in milliseconds, from which its TTLs may count
+ * @param mayCapFieldTtls whether the client did not know that TTLs are stored in headers
  */
 public record Call(
     List<List<String>> commands,
@@ -22,7 +23,8 @@ public record Call(
     int end,
     long earliestMillis,
     long latestMillis,
-    List<Long> clockReadings) {
+    List<Long> clockReadings,
+    boolean mayCapFieldTtls) {
   /** What the manual guarantees for a call. */
   public enum Order {
     /** It takes effect at one moment between its beginning and its end. */

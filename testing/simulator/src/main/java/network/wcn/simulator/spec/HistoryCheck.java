@@ -127,12 +127,14 @@ public final class HistoryCheck {
     for (long now : LongStream.concat(LongStream.of(call.earliestMillis()), expiring).toArray()) {
       KeyState live = state.at(now);
       for (long reading : readingsThatMatter(call)) {
-        Outcome outcome = run(call, live, reading);
-        // After a mere read, a server with a slower clock may still see what has just expired.
-        outcomes.add(
-            outcome.state.equals(live)
-                ? new Outcome(outcome.replies, state.at(now - clockSkewMillis))
-                : outcome);
+        for (boolean caps : call.mayCapFieldTtls() ? List.of(true, false) : List.of(false)) {
+          Outcome outcome = run(call, live, reading, caps);
+          // After a mere read, a server with a slower clock may still see what has just expired.
+          outcomes.add(
+              outcome.state.equals(live)
+                  ? new Outcome(outcome.replies, state.at(now - clockSkewMillis))
+                  : outcome);
+        }
       }
     }
     return outcomes;
@@ -146,13 +148,14 @@ public final class HistoryCheck {
     return usesTime ? call.clockReadings() : call.clockReadings().subList(0, 1);
   }
 
-  private static Outcome run(Call call, KeyState before, long nowUnixMillis) {
+  private static Outcome run(
+      Call call, KeyState before, long nowUnixMillis, boolean capsFieldTtls) {
     KeyState state = before;
     List<String> replies = new ArrayList<>();
     for (List<String> command : call.commands()) {
       KeyModel.Result result = KeyModel.run(state, command, nowUnixMillis);
       replies.add(result.reply());
-      state = result.state().withoutLongerFieldTtls();
+      state = capsFieldTtls ? result.state().withoutLongerFieldTtls() : result.state();
     }
     return new Outcome(replies, state);
   }

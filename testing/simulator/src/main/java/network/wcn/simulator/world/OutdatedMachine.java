@@ -78,7 +78,7 @@ public final class OutdatedMachine {
 
   /** Upgrades the old machine, if there is one and the network is finalized. */
   public void upgradeIfLate() {
-    if (runsOldRelease(SLOT) && world.operators.size() > SLOT && world.chain.isFinalized()) {
+    if (runsOldRelease(SLOT) && world.operators.size() > SLOT && world.chain.hasAtomicKeys()) {
       world.trace(() -> "operator " + SLOT + " is upgraded");
       isUpgraded = true;
       for (SimulatedNode node : world.operator(SLOT).nodes) {

@@ -72,6 +72,7 @@ public final class SimulatedChain {
   // The settings consist of an index into the placements, and a byte with these flags.
   private static final int FINALIZED = 1;
   private static final int HAS_KEY_SPACE = 2;
+  private static final int HAS_ATOMIC_KEYS = 4;
 
   private static final long MAX_EVENT_DELAY_NANOS = 900 * World.MILLI;
   private static final long LATE_EVENT_DELAY_NANOS = 12 * World.SECOND;
@@ -110,10 +111,11 @@ public final class SimulatedChain {
     this.migrationConcurrency = List.of(0, 1, 10).get(world.splitConditionRandom().nextInt(3));
     boolean isFinalizedLater =
         world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
-    this.flags =
-        world.conditions.runsCommands() && !world.scenario.isMixed() && !isFinalizedLater
-            ? FINALIZED
-            : 0;
+    boolean hasFormat1 =
+        world.conditions.has(Hazard.FORMAT_1_HEADERS) || world.conditions.has(Hazard.RANGE_WRITES);
+    if (world.conditions.runsCommands() && !world.scenario.isMixed()) {
+      this.flags = hasFormat1 ? HAS_ATOMIC_KEYS : isFinalizedLater ? 0 : FINALIZED;
+    }
     List<OperatorEntry> members =
         IntStream.range(0, Math.min(INITIAL_OPERATORS, world.settings.operators()))
             .mapToObj(SimulatedChain::entry)
@@ -146,6 +148,11 @@ public final class SimulatedChain {
         4096,
         Math.min(ReplicaSet.MIN_SIZE, world.settings.operators()),
         Bytes.of((byte) (placements.size() - 1), (byte) flags));
+  }
+
+  /** Returns whether at least release 0.7.0 is finalized. */
+  public boolean hasAtomicKeys() {
+    return (flags & (FINALIZED | HAS_ATOMIC_KEYS)) != 0;
   }
 
   public boolean isFinalized() {
@@ -237,7 +244,7 @@ public final class SimulatedChain {
   /** Returns the reader of an operator's nodes, which may belong to the {@link OutdatedMachine}. */
   ClusterViewReader readerOf(int slot) {
     return reader(
-        (world.outdated.runsOldRelease(slot) ? FINALIZED : 0)
+        (world.outdated.runsOldRelease(slot) ? FINALIZED | HAS_ATOMIC_KEYS : 0)
             | (world.outdated.missesKeySpaces(slot) ? HAS_KEY_SPACE : 0));
   }
 
@@ -335,7 +342,10 @@ public final class SimulatedChain {
       implements ContractDataReader {
     @Override
     public NetworkReleases releases(ContractSettings settings) {
-      return has(settings, FINALIZED)
+      if (has(settings, FINALIZED)) {
+        return NetworkReleases.NONE.finalizing(new Release(0, 8, 0));
+      }
+      return has(settings, HAS_ATOMIC_KEYS)
           ? NetworkReleases.NONE.finalizing(new Release(0, 7, 0))
           : NetworkReleases.NONE;
     }

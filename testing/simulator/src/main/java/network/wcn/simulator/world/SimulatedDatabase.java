@@ -35,6 +35,9 @@ import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -117,7 +120,8 @@ public final class SimulatedDatabase {
             /* isOverdue= */ () -> false,
             this::origin,
             () -> gc.status().gcHorizonSeconds());
-    this.handler = new ReplicaHandler(reads, () -> replica.missing());
+    this.handler =
+        new ReplicaHandler(reads, () -> replica.missing(), store.summaries, this::gcUnixSeconds);
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRunId(), identity, new IdentityFile());
     updateOwnershipStatus();
@@ -416,6 +420,18 @@ public final class SimulatedDatabase {
               Math.min(world.remainingIdleNanos(), MAX_SWEEP_DELAY_NANOS)),
           this::sweep);
     }
+  }
+
+  public long gcUnixSeconds() {
+    return gc.tick().expirySeconds();
+  }
+
+  /** Answers a scan of the operator's own node at once. */
+  ReplicaMetadata.OfFields scan(ReplicaRequest.ScanFields request) {
+    long millis = clock.unixMicros() / 1_000;
+    var step = (ReplicaStep.Read) handler.handle(ReplicaMessages.toWire(request, 0), millis);
+    ReplicaReply reply = new ReplicaReply.Answered(step.answer(store, () -> false, millis));
+    return (ReplicaMetadata.OfFields) reply.metadata().orElseThrow();
   }
 
   private boolean sweepToEnd(MapSweep sweep) {

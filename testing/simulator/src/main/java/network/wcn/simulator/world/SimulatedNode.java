@@ -19,8 +19,10 @@ import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.ViewSuccession;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.RepairReply;
@@ -518,6 +520,14 @@ public final class SimulatedNode {
 
   void setLease(Optional<CaughtUpLease> newest) {
     lease = newest;
+  }
+
+  /** Frees the space of a deleted or expired map, if this node's operator still holds it. */
+  void purge(MapKey map) {
+    Operation read = new Operation.ReadKey(KeySelection.of(map));
+    if (!isClockWrong() && view.primaryReplicas(ShardId.of(map.key())).contains(slot)) {
+      run(read, Coordination.ofPurge(map, world.nowNanos(), context(read)), _ -> {});
+    }
   }
 
   private void coordinate(

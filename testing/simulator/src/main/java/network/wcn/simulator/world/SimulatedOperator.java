@@ -17,6 +17,7 @@ public final class SimulatedOperator {
         List.of(
             new SimulatedNode(world, slot, this, /* nodeIndex= */ 0),
             new SimulatedNode(world, slot, this, /* nodeIndex= */ 1));
+    database.store.whenPurgeIsListed = new SimulatedPurges(world, this)::onListed;
   }
 
   /** Returns a random node that appears to be up to its peers, if there is one. */

@@ -26,6 +26,8 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.MapSweep;
+import network.wcn.domain.replication.handler.PurgeList;
+import network.wcn.domain.replication.reads.FieldSummaries;
 
 /**
  * The records of a simulated database: only synced ones survive a crash. Each sync is one batch,
@@ -48,6 +50,8 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
   private final Runnable whenSweepIsListed;
+  final FieldSummaries summaries = new FieldSummaries(/* segmentFields= */ 2);
+  Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
   private int writesSinceStart;
@@ -66,14 +70,18 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     return writesSinceStart;
   }
 
-  /** Stores one batch, together with the entries of the sweeps that it makes necessary. */
+  /**
+   * Stores one batch, together with the entries of the sweeps and purges that it makes necessary.
+   */
   private void commit(List<Write> writes) {
     List<MapSweep> sweeps =
         writes.stream()
             .flatMap(write -> MapSweep.neededFor(write.key, write.incoming).stream())
             .toList();
     List<Write> batch = new ArrayList<>(writes);
-    sweeps.forEach(sweep -> batch.add(new Write(sweep.entryKey(), sweep.entry())));
+    writes.forEach(write ->
+        PurgeList.entriesFor(write.key, write.incoming)
+            .forEach((key, entry) -> batch.add(new Write(key, entry))));
     for (int i = 0; i < batch.size(); i++) {
       if (writesSinceStart++ == WRITES_BEFORE_SCAN) {
         scanVersions();
@@ -90,6 +98,10 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
       mergeAsEngine(batch, newest);
     }
     sweeps.forEach(_ -> whenSweepIsListed.run());
+    batch.forEach(write -> summaries.onStored(write.key, write.incoming.header()));
+    if (batch.size() > writes.size()) {
+      whenPurgeIsListed.run();
+    }
   }
 
   private void mergeAsEngine(List<Write> batch, BitSet newest) {
@@ -144,6 +156,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   void crash() {
+    summaries.clear();
     unsynced.clear();
     highestVersions = new HighestVersions();
     writesSinceStart = 0;

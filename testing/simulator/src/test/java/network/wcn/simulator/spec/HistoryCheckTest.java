@@ -27,7 +27,8 @@ class HistoryCheckTest {
         end,
         begin,
         end,
-        List.of((long) begin));
+        List.of((long) begin),
+        false);
   }
 
   /** Returns the index of the call that cannot be explained, or -1. */
@@ -86,7 +87,8 @@ class HistoryCheckTest {
             112,
             90,
             112,
-            List.of(90L));
+            List.of(90L),
+            false);
     List<Call> skewed =
         List.of(call(0, 1, "SET k a PX 100", "OK"), call(90, 110, "GET k", "(nil)"), onSlowClock);
 

@@ -1,7 +1,6 @@
 package network.wcn.app.db.service.gc;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -13,15 +12,16 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies writes to a whole map, such as a clear or a TTL change, to each of its fields, because GC
- * looks at one field at a time. A background thread works through the database's list of pending
- * {@link MapSweep}s. A sweep that fails stays in the list, and is retried.
+ * Applies the range writes in a header of format 1 to each field of its map, because GC looks at
+ * one field at a time. A background thread works through the database's list of pending {@link
+ * MapSweep}s. A sweep that fails stays in the list, and is retried.
  */
 public final class MapSweeper implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MapSweeper.class);
@@ -64,6 +64,23 @@ public final class MapSweeper implements AutoCloseable {
     }
   }
 
+  /** Finishes all sweeps of a database that no server has open. */
+  public static void sweepAll(RecordStore store) {
+    for (MapSweep first : MapSweep.listedIn(store)) {
+      for (Optional<MapSweep> next = Optional.of(first); next.isPresent(); ) {
+        MapSweep.Page page = next.get().nextPage(store);
+        var _ = store.apply(mergesOf(page));
+        next = page.next();
+      }
+    }
+  }
+
+  private static List<Merge> mergesOf(MapSweep.Page page) {
+    return page.writes().entrySet().stream()
+        .map(write -> new Merge(write.getKey(), write.getValue()))
+        .toList();
+  }
+
   /** Sweeps each listed map once; blocks. */
   void sweepListed() {
     try {
@@ -87,8 +104,7 @@ public final class MapSweeper implements AutoCloseable {
     for (Optional<MapSweep> next = Optional.of(first); next.isPresent(); ) {
       long startNanos = ticker.nanos();
       MapSweep.Page page = next.get().nextPage(store);
-      List<Merge> merges = new ArrayList<>();
-      page.writes().forEach((key, write) -> merges.add(new Merge(key, write)));
+      List<Merge> merges = mergesOf(page);
       if (writer.apply(merges).isPresent()
           || !sleep(PAUSE_FACTOR * (ticker.nanos() - startNanos))) {
         return false;

@@ -2,18 +2,23 @@ package network.wcn.app.db.service.metrics;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.usage.StorageTally;
 import network.wcn.domain.usage.UsageReport;
@@ -120,7 +125,13 @@ public final class StorageAccounting implements AutoCloseable {
 
   private List<StorageTally.Entry> entriesAt(List<RecordKey> keys) {
     return keys.stream()
-        .flatMap(key -> store.read(key).map(record -> StorageTally.Entry.of(key, record)).stream())
+        .flatMap(key ->
+            store
+                .read(key)
+                .map(record ->
+                    StorageTally.Entry.of(
+                        key, record, map -> MapState.read(store, map), clock.unixSeconds()))
+                .stream())
         .toList();
   }
 
@@ -209,9 +220,20 @@ public final class StorageAccounting implements AutoCloseable {
     } finally {
       snapshotLock.unlock();
     }
+    long now = clock.unixSeconds();
+    // The fields of a map come one after the other.
+    Map<MapKey, MapState> currentMap = new HashMap<>();
+    Function<MapKey, MapState> maps =
+        map -> {
+          if (!currentMap.containsKey(map)) {
+            currentMap.clear();
+          }
+          return currentMap.computeIfAbsent(map, _ -> MapState.read(store, map));
+        };
     cursor.forEach(found -> {
+      StorageTally.Entry entry = StorageTally.Entry.of(found.key(), found.record(), maps, now);
       synchronized (this) {
-        tally.add(StorageTally.Entry.of(found.key(), found.record()));
+        tally.add(entry);
       }
     });
     return ticker.nanos() - startNanos;

@@ -15,6 +15,8 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
@@ -25,6 +27,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -96,6 +99,18 @@ class MapSweeperTest {
 
       assertEquals(0, storedValues(store));
       assertThat(MapSweep.listedIn(store)).isEmpty();
+    }
+  }
+
+  @Test
+  void theListOutlivesTheShardThatItIsStoredIn() {
+    try (RestorableStore store = open()) {
+      clear(store, 1);
+      ShardId shard = ShardId.of(MapSweep.PENDING_SWEEPS.key());
+
+      store.forget(List.of(PositionRange.of(new ShardSet.Range(shard, shard))));
+
+      assertThat(MapSweep.listedIn(store)).hasSize(1);
     }
   }
 

@@ -63,6 +63,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.handler.ReplicaHandler;
+import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.metrics.Metrics;
@@ -118,7 +119,9 @@ class DatabaseServiceTest {
         store,
         new ReplicaHandler(
             new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
-            () -> MissingShards.NONE),
+            () -> MissingShards.NONE,
+            new FieldSummaries(),
+            () -> NOW_SECONDS),
         readers,
         new KeyLister(store, ticker, metrics),
         committer,
@@ -226,7 +229,8 @@ class DatabaseServiceTest {
     CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
     sync = slowSync;
 
-    var _ = begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS), 0));
+    var _ =
+        begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS, true), 0));
     RecordedCall reading = begin(read);
     ask(GET);
     slowSync.complete(true);

@@ -60,7 +60,10 @@ final class ClientSession implements CallHandler {
     if (call.method().equals(StorageMethod.GET_TIME)) {
       call.answer(
           TimeCodec.encode(
-              coordinator.unixMicros(), view.settings().maxTtl(), view.releases().hasAtomicKeys()));
+              coordinator.unixMicros(),
+              view.settings().maxTtl(),
+              view.releases().hasAtomicKeys(),
+              view.releases().hasHeaderTtls()));
       return;
     }
     ClientRequest request = StoragePayloads.readClientRequest(call.method(), call.payload());

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.inject.Inject;
 import javax.inject.Singleton;
 import network.wcn.app.node.service.Timer;
@@ -24,9 +25,11 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.KeyspaceSchedule;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
@@ -208,14 +211,26 @@ public final class CoordinatorService implements RpcService {
 
   /** Starts the same read as {@link #repair} without waiting for it. */
   public CompletableFuture<StorageResponse> startRepair(Operation.Read read) {
+    return startInBackground(read, context -> Coordination.of(read, context.forRepair()));
+  }
+
+  /** Starts to free the space of a map that was deleted or has expired. */
+  CompletableFuture<StorageResponse> startPurge(MapKey map) {
+    return startInBackground(
+        new Operation.ReadKey(KeySelection.of(map)),
+        context -> Coordination.ofPurge(map, ticker.nanos(), context));
+  }
+
+  private CompletableFuture<StorageResponse> startInBackground(
+      Operation read, Function<CoordinationContext, Coordination> coordination) {
     if (clockCheck.isWrong()) {
       // With a wrong clock, recent records could be mistaken for old ones.
       return CompletableFuture.completedFuture(
           StorageResponse.of(Refusal.network("the node's clock is wrong")));
     }
     CompletableFuture<StorageResponse> answer = new CompletableFuture<>();
-    CoordinationContext context = context(views.view(), read, clock.unixMicros()).forRepair();
-    begin(Coordination.of(read, context), Deadline.after(ticker, REPAIR_TIMEOUT), answer::complete);
+    CoordinationContext context = context(views.view(), read, clock.unixMicros());
+    begin(coordination.apply(context), Deadline.after(ticker, REPAIR_TIMEOUT), answer::complete);
     return answer;
   }
 

@@ -1,0 +1,190 @@
+package network.wcn.app.node.service.coordination;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import network.wcn.app.node.service.membership.OperatorLinks;
+import network.wcn.app.node.service.membership.ViewSource;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.handler.PurgeList;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.storage.StorageCodec;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frees the space of deleted and expired maps: takes those that are due from the database's {@link
+ * PurgeList}, and coordinates their purges. A purge that fails stays in the list.
+ *
+ * <p>Each shard's maps are purged by one node of one replica. Once a minute every node purges all
+ * that its database still lists, in case that node is down.
+ */
+public final class MapPurger implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(MapPurger.class);
+  private static final Duration INTERVAL = Duration.ofSeconds(10);
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int ROUNDS_PER_TAKEOVER = 6;
+  private static final int MAX_PARALLEL_PURGES = 32;
+
+  private final PeerId self;
+  private final ViewSource views;
+  private final OperatorLinks replicas;
+  private final RpcLink database;
+  private final CoordinatorService coordinator;
+  private final WallClock clock;
+  private final Ticker ticker;
+  private final Metrics.Counter purged;
+  private final Metrics.Counter failed;
+  private final Thread thread = Thread.ofVirtual().name("map-purger").unstarted(this::run);
+
+  public MapPurger(
+      PeerId self,
+      ViewSource views,
+      OperatorLinks replicas,
+      RpcLink database,
+      CoordinatorService coordinator,
+      WallClock clock,
+      Ticker ticker,
+      Metrics metrics) {
+    this.self = self;
+    this.views = views;
+    this.replicas = replicas;
+    this.database = database;
+    this.coordinator = coordinator;
+    this.clock = clock;
+    this.ticker = ticker;
+    this.purged = metrics.counter("wcn_node_purged_maps");
+    this.failed = metrics.counter("wcn_node_unfinished_purges");
+  }
+
+  public void start() {
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      for (int round = 1; ; round++) {
+        Thread.sleep(INTERVAL);
+        try {
+          purgeDueMaps(/* takesOver= */ round % ROUNDS_PER_TAKEOVER == 0);
+        } catch (LinkException | MalformedMessageException e) {
+          // The link reports its own faults.
+          log.atDebug().setCause(e).log("The maps to purge could not be read");
+        }
+      }
+    } catch (InterruptedException _) {
+      log.debug("Maps are no longer purged");
+    }
+  }
+
+  private void purgeDueMaps(boolean takesOver) throws InterruptedException {
+    OptionalInt slot = replicas.ownSlot();
+    if (slot.isEmpty() || !views.view().releases().hasHeaderTtls()) {
+      return;
+    }
+    Semaphore permits = new Semaphore(MAX_PARALLEL_PURGES);
+    Optional<Bytes> cursor = Optional.empty();
+    do {
+      if (!(ask(PurgeList.dueAt(clock.unixSeconds(), cursor)).orElse(null)
+          instanceof ReplicaMetadata.OfFields due)) {
+        break;
+      }
+      for (Bytes name : due.names()) {
+        MapKey map = PurgeList.mapOf(name);
+        ShardId shard = ShardId.of(map.key());
+        if (!holds(slot.getAsInt(), shard)) {
+          unlist(map);
+        } else if (takesOver || isOurs(slot.getAsInt(), shard)) {
+          permits.acquire();
+          var _ = purge(map).whenComplete((_, _) -> permits.release());
+        }
+      }
+      cursor = due.resumeAfter();
+    } while (cursor.isPresent());
+    permits.acquire(MAX_PARALLEL_PURGES);
+  }
+
+  private boolean holds(int slot, ShardId shard) {
+    ClusterView view = views.view();
+    return view.primaryReplicas(shard).contains(slot)
+        || view.migratingReplicas(shard).filter(next -> next.contains(slot)).isPresent();
+  }
+
+  private boolean isOurs(int slot, ShardId shard) {
+    ClusterView view = views.view();
+    List<Integer> holders = view.primaryReplicas(shard).slots();
+    List<NodeEndpoint> nodes = view.nodes(slot);
+    return holders.get(shard.index() % holders.size()) == slot
+        && !nodes.isEmpty()
+        && nodes.get(shard.index() / holders.size() % nodes.size()).peerId().equals(self);
+  }
+
+  private CompletableFuture<StorageResponse> purge(MapKey map) {
+    return coordinator
+        .startPurge(map)
+        .thenCompose(response -> {
+          if (response.equals(StorageResponse.of(Answer.Decided.CONFLICT))) {
+            // Our database has missed a later header, which replaces the entry.
+            return coordinator.startRepair(new Operation.Get(MapHeader.keyOf(map)));
+          }
+          (response instanceof StorageResponse.Succeeded ? purged : failed).increment();
+          return CompletableFuture.completedFuture(response);
+        });
+  }
+
+  /** Removes the entry of a map whose shard has moved to other operators. */
+  private void unlist(MapKey map) throws InterruptedException {
+    RecordKey key = PurgeList.entryKey(map);
+    RequestTrailer.Read header =
+        new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, clock.unixSeconds());
+    if (ask(new ReplicaRequest.Read(new Operation.GetExp(key), Optional.of(header))).orElse(null)
+            instanceof ReplicaMetadata.OfRecord entry
+        && entry.header().isPresent()) {
+      var _ =
+          ask(
+              new ReplicaRequest.Repair(
+                  key, StoredRecord.tombstone(entry.header().get().version())));
+    }
+  }
+
+  private Optional<ReplicaMetadata> ask(ReplicaRequest request) throws InterruptedException {
+    StorageRequest message = ReplicaMessages.toWire(request, /* keyspaceVersion= */ 0);
+    RpcMethod method = StorageCodec.method(message.operation());
+    Bytes response =
+        database.callAndWait(
+            method, StorageCodec.encodeRequest(message), Deadline.after(ticker, TIMEOUT));
+    return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response)).metadata();
+  }
+
+  @Override
+  public void close() {
+    thread.interrupt();
+  }
+}

@@ -1,0 +1,44 @@
+package network.wcn.gateway;
+
+import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.harness.Extended;
+import network.wcn.port.time.WallClock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs hashes on real nodes and databases while their network finalizes release 0.8.0. */
+@Extended
+class HeaderTtlsIT {
+  @Test
+  void anIdleGatewaySwitchesAtItsFirstWriteAndALargeHashIsPurged(@TempDir Path directory)
+      throws IOException {
+    try (ClockedNetwork network =
+        new ClockedNetwork(directory, "rocksdb", WallClock.system(), NetworkReleases.NONE)) {
+      RespClient redis = network.redis;
+      assertThat(redis.pipeline(List.of("HSET cart a 1", "EXPIRE cart 1000"))).containsOnly(":1");
+      network.finalizeRelease(new Release(0, 8, 0));
+
+      assertThat(redis.call("HINCRBY cart a 1")).isEqualTo(":2");
+
+      // Only the new format keeps a field's TTL that is longer than its hash's.
+      assertThat(redis.call("HEXPIREAT cart 4000000000 FIELDS 1 a")).isEqualTo("*[:1]");
+      assertThat(redis.call("PERSIST cart")).isEqualTo(":1");
+      assertThat(redis.call("HEXPIRETIME cart FIELDS 1 a")).isEqualTo("*[:4000000000]");
+
+      // Most of the listed nodes do not run, so their shards would wait for a takeover.
+      for (int key = 0; key < 10; key++) {
+        assertThat(redis.call("HSET large" + key + " " + AtomicKeysTest.fields(1_030)))
+            .isEqualTo(":1030");
+        assertThat(redis.call("DEL large" + key)).isEqualTo(":1");
+      }
+      await().until(() -> network.sumOf("wcn_node_purged_maps") > 0);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package network.wcn.domain.record;
+
+/**
+ * Selects the stored fields that a change of a whole map has to rewrite.
+ *
+ * @param header the map's range writes, and as its expiration the TTL of which fields may have a
+ *     copy
+ * @param deletedUpTo selects the values up to this version
+ * @param extendedToSeconds selects the fields that have no TTL of their own, but are stored with an
+ *     expiration before this Unix second; 0 for none
+ */
+public record FieldFilter(
+    MapHeader header, RecordVersion deletedUpTo, long extendedToSeconds, long nowUnixSeconds) {
+  /** As {@code deletedUpTo}, selects every value. */
+  public static final RecordVersion ALL_VERSIONS = new RecordVersion(Long.MAX_VALUE - 1);
+
+  /**
+   * What decides whether a filter selects any of some fields, and their highest version.
+   *
+   * @param lowestValueMicros the lowest version of a value
+   * @param earliestSeconds the earliest expiration that is not a field's own TTL; 0 for a copied
+   *     TTL
+   */
+  public record Summary(long highestMicros, long lowestValueMicros, long earliestSeconds) {
+    public static final Summary EMPTY = new Summary(0, Long.MAX_VALUE, Long.MAX_VALUE);
+
+    public Summary and(Summary other) {
+      return new Summary(
+          Math.max(highestMicros, other.highestMicros),
+          Math.min(lowestValueMicros, other.lowestValueMicros),
+          Math.min(earliestSeconds, other.earliestSeconds));
+    }
+  }
+
+  /** Returns a field's summary, which serves all later filters with the same {@link #header}. */
+  public Summary summaryOf(RecordHeader field) {
+    // A TTL change counts even without its value, which another replica may have.
+    boolean mayHaveValue =
+        field.kind() == PayloadKind.VALUE || field.mayExtendValue(nowUnixSeconds);
+    return new Summary(
+        field.version().micros(),
+        field.kind() == PayloadKind.VALUE ? field.payloadVersion().micros() : Long.MAX_VALUE,
+        mayHaveValue && field.version().isAfter(header.clearedAt())
+            ? inheritedSecondsOf(field)
+            : Long.MAX_VALUE);
+  }
+
+  private long inheritedSecondsOf(RecordHeader field) {
+    Expiration expiration = field.expiration();
+    if (isCopy(expiration) || header.writeFor(field).isPresent()) {
+      return 0;
+    }
+    return expiration.isExact() || expiration.isPast(nowUnixSeconds)
+        ? Long.MAX_VALUE
+        : expiration.unixSeconds();
+  }
+
+  /** Returns whether a field has no TTL of its own. Those are exact to the millisecond. */
+  public boolean followsMap(Expiration ofField) {
+    return !ofField.isExact() || isCopy(ofField);
+  }
+
+  private boolean isCopy(Expiration ofField) {
+    return ofField.isExact() && ofField.unixMillis() == header.expiration().unixMillis();
+  }
+
+  public boolean selectsAnyOf(Summary fields) {
+    return fields.lowestValueMicros <= deletedUpTo.micros()
+        || fields.earliestSeconds < extendedToSeconds;
+  }
+
+  /** Returns whether this is for a delete of the map, which needs the versions of all fields. */
+  public boolean selectsAll() {
+    return deletedUpTo.equals(ALL_VERSIONS);
+  }
+
+  /** Returns whether the summaries of this filter serve {@code other} too. */
+  public boolean hasSummariesFor(FieldFilter other) {
+    return header.encode().equals(other.header.encode())
+        && nowUnixSeconds <= other.nowUnixSeconds + Retention.LEEWAY_SECONDS;
+  }
+}

@@ -1,0 +1,162 @@
+package network.wcn.domain.record;
+
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
+
+/**
+ * All that a map's header record says. Format 1 has only the {@link MapHeader}. Format 2 adds the
+ * {@link HeaderTtl}, and leaves the removal of deleted fields to atomic updates.
+ *
+ * <p>A map's <em>generation</em> is a range of versions: a delete hides all values up to {@link
+ * MapHeader#clearedAt}, and an expiry all up to {@link HeaderTtl#covers}.
+ *
+ * @see "docs/internals/map-ttls.md"
+ */
+public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
+  public static final MapState NONE = new MapState(MapHeader.NONE);
+
+  private static final byte FORMAT = 2;
+  private static final int PURGE_PENDING_FLAG = 1;
+  private static final int TTL_FLAG = 2;
+  private static final int COPIES_FLAG = 4;
+  private static final int FIXED_BYTES = 2;
+  private static final int TTL_BYTES = MapHeader.EXPIRATION_BYTES + Long.BYTES;
+
+  /** What becomes of the fields that a delete of the whole map hides. */
+  public enum Purge {
+    /** Format 1: each database rewrites them by itself. */
+    BY_SWEEP,
+    /** Some may still be stored, so the header must be kept. */
+    PENDING,
+    /** A quorum has tombstones for all of them. */
+    DONE
+  }
+
+  /** Makes a state of format 1. */
+  public MapState(MapHeader header) {
+    this(header, Optional.empty(), Purge.BY_SWEEP);
+  }
+
+  /** Returns the state in a stored header, even if that record has expired. */
+  public static MapState of(Optional<StoredRecord> stored) {
+    return stored.flatMap(record -> decode(record.payload())).orElse(NONE);
+  }
+
+  public static MapState read(RecordReader records, MapKey map) {
+    return of(records.read(MapHeader.keyOf(map)));
+  }
+
+  public boolean isFormat2() {
+    return purge != Purge.BY_SWEEP;
+  }
+
+  public boolean hasExpired(long nowUnixMillis) {
+    return ttl.isPresent() && ttl.get().hasPassed(nowUnixMillis);
+  }
+
+  /** Returns whether a field has expired with the map, given what a read returns of it. */
+  public boolean hasExpiredField(RecordVersion version, Expiration stored, long nowUnixMillis) {
+    return hasExpired(nowUnixMillis) && ttl.orElseThrow().appliesTo(version, stored);
+  }
+
+  /** Returns this state, or {@link #expired} once the map's TTL has passed. */
+  public MapState at(long nowUnixMillis) {
+    return hasExpired(nowUnixMillis) ? expired() : this;
+  }
+
+  /**
+   * Returns the state in which the fields under the map's TTL are deleted. Only an atomic update
+   * may store it, or a tombstone that follows from it: any other copy of the header may have missed
+   * a renewal.
+   */
+  public MapState expired() {
+    HeaderTtl passed = ttl.orElseThrow();
+    MapHeader rest = passed.expiration().isExplicit() ? MapHeader.NONE : header;
+    return new MapState(
+        new MapHeader(rest.isSet(), rest.expiration(), passed.covers(), header.ttlChange()),
+        Optional.empty(),
+        Purge.PENDING);
+  }
+
+  /** Returns the version that a new value has to exceed, or an older header would apply to it. */
+  public RecordVersion versionFloor() {
+    return ttl.map(HeaderTtl::covers).orElseGet(header::rangeVersion);
+  }
+
+  /** Returns the Unix second from which this state hides stored fields, if it ever does. */
+  public OptionalLong hidesFieldsFrom() {
+    return purge == Purge.PENDING
+        ? OptionalLong.of(0)
+        : ttl.stream().mapToLong(each -> each.expiration().unixSeconds()).findAny();
+  }
+
+  /**
+   * Returns the header for a {@link FieldFilter}, given the TTL that a client has seen on the map.
+   */
+  public MapHeader scanHeader(Expiration seen) {
+    Expiration copied =
+        ttl.map(own -> own.hasCopies() ? own.expiration() : Expiration.NEVER).orElse(seen);
+    return new MapHeader(/* isSet= */ false, copied, header.clearedAt(), header.ttlChange());
+  }
+
+  /** Returns the header that clients get, which is of format 1 for the sake of release 0.7.0. */
+  public MapHeader forClients() {
+    return isFormat2()
+        ? MapHeader.forClients(header.isSet(), header.expiration(), ttl.isPresent())
+        : header;
+  }
+
+  /**
+   * Returns the record that stores this state. After the last purge it is kept as long as a
+   * tombstone, because repair may bring it to a replica before the tombstones of the fields.
+   */
+  public StoredRecord toRecord(RecordVersion version) {
+    if (hidesFieldsFrom().isPresent()) {
+      return StoredRecord.value(encode(), Expiration.NEVER, version);
+    }
+    if (!isFormat2() || header.clearedAt().isNone()) {
+      return header.toRecord(version);
+    }
+    long keptSeconds = version.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS;
+    return StoredRecord.value(
+        encode(),
+        header.isSet() || header.expiration().isExplicit()
+            ? new Expiration(Math.max(keptSeconds, header.expiration().unixSeconds()))
+            : new Expiration(keptSeconds),
+        version);
+  }
+
+  private Bytes encode() {
+    int flags =
+        (purge == Purge.PENDING ? PURGE_PENDING_FLAG : 0)
+            | (ttl.isPresent() ? TTL_FLAG : 0)
+            | (ttl.filter(HeaderTtl::hasCopies).isPresent() ? COPIES_FLAG : 0);
+    ByteBuffer out =
+        ByteBuffer.allocate(FIXED_BYTES + (ttl.isPresent() ? TTL_BYTES : 0))
+            .put(FORMAT)
+            .put((byte) flags);
+    ttl.ifPresent(
+        each -> MapHeader.writeExpiration(out.putLong(each.covers().micros()), each.expiration()));
+    return Bytes.wrap(out.array()).concat(header.encode());
+  }
+
+  private static Optional<MapState> decode(Bytes encoded) {
+    if (encoded.size() < FIXED_BYTES + TTL_BYTES || encoded.at(0) != FORMAT) {
+      return MapHeader.decode(encoded).map(MapState::new);
+    }
+    ByteBuffer in = ByteBuffer.wrap(encoded.unsafeArray()).position(1);
+    int flags = in.get();
+    Optional<HeaderTtl> ttl =
+        (flags & TTL_FLAG) == 0 ? Optional.empty() : Optional.of(readTtl(in, flags));
+    Purge purge = (flags & PURGE_PENDING_FLAG) == 0 ? Purge.DONE : Purge.PENDING;
+    return MapHeader.decode(encoded.slice(in.position(), encoded.size()))
+        .map(header -> new MapState(header, ttl, purge));
+  }
+
+  private static HeaderTtl readTtl(ByteBuffer in, int flags) {
+    RecordVersion covers = new RecordVersion(in.getLong());
+    return new HeaderTtl(MapHeader.readExpiration(in), covers, (flags & COPIES_FLAG) != 0);
+  }
+}

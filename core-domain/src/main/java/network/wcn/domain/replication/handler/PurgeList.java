@@ -1,0 +1,105 @@
+package network.wcn.domain.replication.handler;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.LongSupplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldFilter;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaRequest;
+
+/**
+ * A database's list of the maps whose headers hide fields, or will once they expire. Nodes take the
+ * maps that are due from it, and purge them. It is only a hint: a missing entry costs space.
+ *
+ * <p>The list is an internal map. An entry's expiration is the time at which it is due, moved so
+ * far ahead that GC keeps it. A {@link ReplicaRequest.ScanFields} therefore finds the due entries.
+ *
+ * @see "docs/internals/map-ttls.md#purging"
+ */
+public final class PurgeList {
+  public static final MapKey KEY = new MapKey(Namespace.OF_NODES, Bytes.utf8("maps to purge"));
+
+  private static final long DUE_OFFSET_SECONDS = 1L << 37;
+
+  private PurgeList() {}
+
+  public static RecordKey entryKey(MapKey map) {
+    return KEY.field(MapSweep.nameOf(map));
+  }
+
+  /** Returns the map that an entry's name stands for. */
+  public static MapKey mapOf(Bytes name) {
+    return MapSweep.mapOf(name);
+  }
+
+  /**
+   * Returns the entry to store with a header, or the tombstone for an earlier entry. Its version is
+   * a day below the header's: nobody else needs the tombstone, so GC may remove it early.
+   */
+  private static StoredRecord entryFor(StoredRecord header) {
+    RecordVersion version =
+        new RecordVersion(
+            Math.max(
+                1,
+                header.header().version().micros() - Retention.TOMBSTONE_TTL_SECONDS * 1_000_000));
+    OptionalLong hidesFrom = MapState.of(Optional.of(header)).hidesFieldsFrom();
+    return hidesFrom.isEmpty()
+        ? StoredRecord.tombstone(version)
+        : StoredRecord.value(
+            Bytes.empty(),
+            new Expiration(
+                Math.min(
+                    DUE_OFFSET_SECONDS + hidesFrom.getAsLong(), Expiration.NEVER.unixSeconds())),
+            version);
+  }
+
+  /**
+   * Returns the entries of this list and of the {@link MapSweep}s to store in one batch with a
+   * record.
+   */
+  public static Map<RecordKey, StoredRecord> entriesFor(RecordKey key, StoredRecord incoming) {
+    Optional<MapKey> map = MapHeader.mapOf(key);
+    if (map.isEmpty()) {
+      return Map.of();
+    }
+    Map<RecordKey, StoredRecord> entries = new LinkedHashMap<>();
+    entries.put(entryKey(map.get()), entryFor(incoming));
+    MapSweep.neededFor(key, incoming)
+        .ifPresent(sweep -> entries.put(sweep.entryKey(), sweep.entry()));
+    return entries;
+  }
+
+  /** Returns the request for the deleted maps, and those whose expired values GC need not keep. */
+  public static ReplicaRequest.ScanFields dueAt(long nowUnixSeconds, Optional<Bytes> after) {
+    long expiredBefore = Math.max(1, nowUnixSeconds - Retention.PAYLOAD_GRACE_SECONDS);
+    return new ReplicaRequest.ScanFields(
+        KEY,
+        new FieldFilter(
+            MapHeader.NONE, RecordVersion.NONE, DUE_OFFSET_SECONDS + expiredBefore, nowUnixSeconds),
+        after);
+  }
+
+  /**
+   * Limits a request for due maps to the GC clock, so that a jump of all clocks removes nothing.
+   */
+  static ReplicaRequest.ScanFields limitedTo(
+      ReplicaRequest.ScanFields request, LongSupplier gcUnixSeconds) {
+    return request.map().equals(KEY)
+        ? dueAt(
+            Math.clamp(
+                gcUnixSeconds.getAsLong(), 0, Math.max(0, request.filter().nowUnixSeconds())),
+            request.after())
+        : request;
+  }
+}

@@ -1,0 +1,299 @@
+package network.wcn.domain.replication.paxos;
+
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.HeaderTtl;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.KeyView;
+
+/**
+ * Collects the records that one atomic update writes, and gives them their versions. An instance is
+ * used once.
+ *
+ * <p>The invariant is that a field is stored for at least as long as it is visible. So GC, repair
+ * and backups can treat each record alone, and a header only ever hides fields.
+ *
+ * @see "docs/internals/map-ttls.md"
+ */
+final class KeyWrites {
+  /**
+   * How far a tombstone that cancels failed writes is backdated. Clients correct their clocks if
+   * those are half a second off, so a later plain write wins.
+   */
+  private static final long CANCELLING_LAG_MICROS = 1_000_000;
+
+  /** A retry computes a slightly later expiration, which must not undo the progress so far. */
+  private static final long RETRY_MARGIN_SECONDS = 3_600;
+
+  private final MapKey key;
+  private final KeyView view;
+  private final List<RecordKey> named;
+  private final RecordVersion requested;
+  private final long nowUnixMillis;
+
+  /** The map before this update. If it has expired, this update makes that final. */
+  private final MapState before;
+
+  private final Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
+  private MapState map;
+  private RecordVersion floor;
+  private boolean writesHeader;
+
+  /**
+   * Begins an update that writes nothing.
+   *
+   * @param view the records of {@code selection}
+   * @param requested the time of the request
+   */
+  KeyWrites(KeySelection selection, KeyView view, RecordVersion requested, long nowUnixMillis) {
+    this.key = selection.key();
+    this.view = view;
+    this.named = selection.named();
+    this.requested = requested;
+    this.nowUnixMillis = nowUnixMillis;
+    this.before = MapState.of(view.header()).at(nowUnixMillis);
+    this.map = before;
+    this.floor = before.versionFloor();
+  }
+
+  /** Stores a header of format 1. */
+  void replaceHeader(MapHeader header) {
+    map = new MapState(header);
+    floor = header.rangeVersion();
+    writesHeader = true;
+  }
+
+  /** Changes the header for a map that has become empty, or whose fields are all edited. */
+  void editHeader(KeyChange.HeaderEdit edit) {
+    map =
+        new MapState(
+            new MapHeader(
+                edit.isSet(),
+                edit.expiration(),
+                map.header().clearedAt(),
+                map.header().ttlChange()),
+            map.ttl().filter(ttl -> !ttl.expiration().isExplicit()),
+            map.purge());
+    writesHeader = true;
+  }
+
+  /** Deletes all stored fields. If they fit into this update, it purges them too. */
+  void clear(KeyChange.HeaderEdit edit, ScannedFields found) {
+    floor = above(found.highest());
+    if (!found.hasMoreNames()) {
+      found.names().forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
+    }
+    // Tombstones alone suffice for a map whose header has never hidden anything.
+    boolean hides = found.hasMoreNames() || !before.versionFloor().isNone();
+    map =
+        new MapState(
+            new MapHeader(
+                edit.isSet(),
+                edit.expiration(),
+                hides ? floor : RecordVersion.NONE,
+                Optional.empty()),
+            edit.replacedExpiration().flatMap(unused -> ttlOf(edit.expiration(), floor)),
+            found.hasMoreNames() ? MapState.Purge.PENDING : MapState.Purge.DONE);
+    writesHeader = true;
+  }
+
+  /** Changes the map's TTL, given all fields that are stored with too early an expiration. */
+  void expire(KeyChange.HeaderEdit edit, ScannedFields found) {
+    map =
+        new MapState(
+            new MapHeader(
+                edit.isSet(), edit.expiration(), map.header().clearedAt(), Optional.empty()),
+            ttlOf(edit.expiration(), above(found.highest())),
+            purgeInFormat2());
+    extend(found, unused -> edit.expiration().isExplicit() ? Expiration.NEVER : edit.expiration());
+    writesHeader = true;
+  }
+
+  /**
+   * Extends some fields ahead of a TTL change that has too many for one update. If the map has a
+   * TTL, that still ends them.
+   */
+  void prepareExpire(KeyChange.HeaderEdit edit, ScannedFields found) {
+    Expiration current = edit.replacedExpiration().orElseThrow();
+    if (current.isExplicit()) {
+      MapHeader old = map.header();
+      boolean hasCopies = map.ttl().map(HeaderTtl::hasCopies).orElse(true);
+      map =
+          new MapState(
+              new MapHeader(old.isSet(), current, old.clearedAt(), old.ttlChange()),
+              Optional.of(new HeaderTtl(current, above(floor), hasCopies)),
+              purgeInFormat2());
+      extend(found, unused -> Expiration.NEVER);
+    } else {
+      Expiration later =
+          new Expiration(
+              Math.min(
+                  edit.expiration().unixSeconds() + RETRY_MARGIN_SECONDS,
+                  Expiration.NEVER.unixSeconds()));
+      extend(
+          found,
+          stored -> stored.compareTo(later) < 0 ? later.withDetail(stored.detail()) : stored);
+    }
+  }
+
+  /** Replaces fields that the header hides by tombstones. */
+  void purge(ScannedFields found) {
+    forEach(
+        found,
+        (field, stored) -> {
+          if (stored.stream()
+              .noneMatch(record ->
+                  record.header().payloadVersion().isAfter(before.header().clearedAt()))) {
+            writes.put(field, tombstoneFor(stored));
+          }
+        });
+    if (!found.hasMoreNames()) {
+      map = new MapState(map.header(), map.ttl(), MapState.Purge.DONE);
+    }
+  }
+
+  private void extend(ScannedFields found, UnaryOperator<Expiration> extended) {
+    forEach(
+        found,
+        (field, stored) -> {
+          Optional<Expiration> live =
+              stored
+                  .map(StoredRecord::header)
+                  .filter(header -> header.kind() == PayloadKind.VALUE)
+                  .map(RecordHeader::expiration)
+                  .filter(expiration -> expiration.unixMillis() > nowUnixMillis);
+          if (live.isEmpty()) {
+            // A stale replica has a copy that would look live once the header has changed.
+            writes.put(field, tombstoneFor(stored));
+          } else if (found.filter().followsMap(live.get())) {
+            put(
+                field,
+                StoredRecord.bareExpiration(
+                    extended.apply(live.get()),
+                    versionAfter(stored, before.header().rangeVersion())));
+          }
+        });
+  }
+
+  private StoredRecord tombstoneFor(Optional<StoredRecord> stored) {
+    return StoredRecord.tombstone(versionAfter(stored, RecordVersion.NONE));
+  }
+
+  private void forEach(ScannedFields found, BiConsumer<RecordKey, Optional<StoredRecord>> action) {
+    Set<Bytes> names = new HashSet<>(found.names());
+    for (int i = 0; i < named.size(); i++) {
+      if (named.get(i) instanceof RecordKey.Field field && names.contains(field.field())) {
+        action.accept(field, before.header().appliedTo(view.named().get(i)));
+      }
+    }
+  }
+
+  private static Optional<HeaderTtl> ttlOf(Expiration expiration, RecordVersion covers) {
+    return Optional.of(new HeaderTtl(expiration, covers, /* hasCopies= */ false))
+        .filter(unused -> !expiration.equals(Expiration.NEVER));
+  }
+
+  private MapState.Purge purgeInFormat2() {
+    if (map.isFormat2()) {
+      return map.purge();
+    }
+    return map.header().clearedAt().isNone() ? MapState.Purge.DONE : MapState.Purge.PENDING;
+  }
+
+  /** Applies an edit to the record with this index in the selection. */
+  void edit(int index, KeyChange.Edit edit) {
+    RecordKey record = named.get(index);
+    Optional<StoredRecord> current = view.named().get(index);
+    RecordVersion recordFloor = record instanceof RecordKey.Field ? floor : RecordVersion.NONE;
+    RecordVersion next = versionAfter(current, recordFloor);
+    put(
+        record,
+        switch (edit) {
+          case KeyChange.Expire(Expiration expiration) ->
+              StoredRecord.bareExpiration(toStore(record, expiration), next);
+          case KeyChange.Delete(boolean cancelsFailedWrites) when cancelsFailedWrites ->
+              StoredRecord.tombstone(
+                  new RecordVersion(
+                      Math.max(next.micros(), requested.micros() - CANCELLING_LAG_MICROS)));
+          case KeyChange.Delete unused ->
+              belowDelayedWrites(StoredRecord.tombstone(next), current, recordFloor);
+          case KeyChange.Put(Bytes value, Expiration expiration) ->
+              belowDelayedWrites(
+                  StoredRecord.value(value, toStore(record, expiration), next),
+                  current,
+                  recordFloor);
+        });
+  }
+
+  private Expiration toStore(RecordKey record, Expiration wanted) {
+    boolean followsMap =
+        record instanceof RecordKey.Field
+            && map.ttl()
+                .filter(ttl -> ttl.expiration().isExplicit() && ttl.isInherited(wanted))
+                .isPresent();
+    return followsMap ? Expiration.NEVER : wanted;
+  }
+
+  private void put(RecordKey record, StoredRecord write) {
+    writes.put(record, write);
+    if (record instanceof RecordKey.Field
+        && write.header().kind() != PayloadKind.TOMBSTONE
+        && map.ttl().isPresent()) {
+      map =
+          new MapState(
+              map.header(), Optional.of(map.ttl().get().after(write.header())), map.purge());
+    }
+  }
+
+  /** Returns all writes, with the header first if it has changed. */
+  Map<RecordKey, StoredRecord> toRecords() {
+    if (!writesHeader && map.equals(MapState.of(view.header()))) {
+      return writes;
+    }
+    Map<RecordKey, StoredRecord> all = new LinkedHashMap<>();
+    all.put(MapHeader.keyOf(key), map.toRecord(versionAfter(view.header(), map.versionFloor())));
+    all.putAll(writes);
+    return all;
+  }
+
+  /**
+   * Lowers the payload version as a compare-and-set does, so that the write does not hide a delayed
+   * plain write that a TTL change has overtaken.
+   */
+  private StoredRecord belowDelayedWrites(
+      StoredRecord write, Optional<StoredRecord> current, RecordVersion recordFloor) {
+    return current
+        .map(StoredRecord::header)
+        .filter(old ->
+            old.payloadVersion().isAfter(recordFloor)
+                && DecisionLog.hasRecentTtlChange(old, nowUnixMillis / 1_000))
+        .map(old -> DecisionLog.directlyAfterValueOf(old, write, requested))
+        .orElse(write);
+  }
+
+  private RecordVersion above(RecordVersion version) {
+    return DecisionLog.nextVersion(Math.max(version.micros(), floor.micros()), requested);
+  }
+
+  private RecordVersion versionAfter(Optional<StoredRecord> current, RecordVersion recordFloor) {
+    long currentMicros = current.map(record -> record.header().version().micros()).orElse(0L);
+    return DecisionLog.nextVersion(Math.max(currentMicros, recordFloor.micros()), requested);
+  }
+}

@@ -1,0 +1,277 @@
+package network.wcn.domain.replication.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.function.Consumer;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each test runs on a small map, and on one that is too large for a single update. */
+@ParameterizedClass
+@ValueSource(ints = {3, 1_100})
+class HeaderTtlTest {
+  private static final long DAY = 86_400;
+
+  private final ReplicatedMap hash = new ReplicatedMap();
+  private final VotingReplicas replicas = hash.replicas;
+  private final int size;
+
+  HeaderTtlTest(int size) {
+    this.size = size;
+  }
+
+  private void fillAndExpireIn(long seconds) {
+    hash.fill(size, Expiration.NEVER);
+    hash.update(map -> map.expire(hash.in(seconds)));
+  }
+
+  @Test
+  void aFieldThatExpiredWhileReplicasWereAwayStaysExpiredUnderALongerTtl() {
+    fillAndExpireIn(100);
+    replicas.stop(0, 1);
+    hash.update(map -> map.field("f0").expire(hash.in(1)));
+    replicas.now += 5;
+    replicas.stop();
+
+    hash.update(map -> map.expire(hash.in(1_000)));
+
+    assertThat(hash.hget("f0")).isEmpty();
+    assertThat(hash.hcard()).isEqualTo(size - 1);
+  }
+
+  @Test
+  void replicasThatHaveMissedARenewalLoseNothing() {
+    fillAndExpireIn(10);
+    replicas.stop(0, 1);
+    Expiration renewed = hash.in(9 * DAY);
+    hash.update(map -> map.expire(renewed));
+    replicas.now += 3 * DAY;
+    hash.compact();
+    replicas.stop(3, 4);
+
+    assertThat(hash.hcard()).isEqualTo(size);
+    hash.purge();
+
+    assertThat(hash.hget("f1").orElseThrow().expiration().unixMillis())
+        .isEqualTo(renewed.unixMillis());
+  }
+
+  @Test
+  void aReplicaWithAFastClockDeletesNothingAtTheOthers() {
+    fillAndExpireIn(0);
+    replicas.clocksAheadMillis.putAll(Map.of(0, 900, 1, 900));
+    replicas.stop(3, 4);
+
+    long _ = hash.hcard();
+    replicas.clocksAheadMillis.clear();
+    hash.update(map -> map.expire(hash.in(100)));
+
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aPersistedHashSurvivesGcWithoutAnyBackgroundWork() {
+    hash.fill(size, Expiration.ofDefault(replicas.now + 50));
+    hash.update(map -> map.expire(hash.in(100)));
+    hash.update(map -> map.expire(Expiration.NEVER));
+
+    replicas.now += 40 * DAY;
+    hash.compact();
+
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aClientWhoseClockIsAheadExtendsAndDeletes() {
+    hash.clientAheadMillis = 60_000;
+    fillAndExpireIn(20);
+    hash.update(map -> map.expire(hash.in(50)));
+    replicas.now += 30;
+    assertThat(hash.hcard()).isEqualTo(size);
+
+    hash.update(MapDraft::delete);
+
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void aClientWhoseClockIsBehindWritesAfterADelete() {
+    hash.clientAheadMillis = -100;
+    hash.fill(size, Expiration.NEVER);
+    hash.update(MapDraft::delete);
+
+    hash.hset("new", Expiration.NEVER);
+
+    assertThat(hash.hcard()).isOne();
+  }
+
+  @Test
+  void aDeleteIncludesAFieldWhoseVersionIsDaysAhead() {
+    hash.fill(size, Expiration.NEVER);
+    RecordVersion ahead = new RecordVersion((replicas.now + 3 * DAY) * 1_000_000);
+    replicas.store(
+        ReplicatedMap.field("the last field"),
+        StoredRecord.value(Bytes.empty(), Expiration.NEVER, ahead),
+        2,
+        3,
+        4);
+
+    hash.update(MapDraft::delete);
+
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void aFieldKeepsItsOwnTtlUnderAShorterOneOfTheHash() {
+    fillAndExpireIn(10);
+    Expiration own = hash.in(50);
+    hash.update(map -> map.fieldWithOwnTtl(Bytes.utf8("f0")).expire(own));
+    assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(hash.in(10));
+
+    hash.update(map -> map.expire(hash.in(100)));
+
+    assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(own);
+  }
+
+  @Test
+  void aRenewalExtendsAFieldThatAPlainWriteHasAdded() {
+    fillAndExpireIn(100);
+    hash.hset("the last field", new Expiration(replicas.now + 10));
+
+    hash.update(map -> map.expire(hash.in(200)));
+    replicas.now += 150;
+
+    assertThat(hash.hcard()).isEqualTo(size + 1);
+  }
+
+  @Test
+  void anExpiredHashStartsEmptyForEveryKindOfWrite() {
+    fillAndExpireIn(10);
+    replicas.now += 11;
+    var put =
+        new Operation.Set(
+            ReplicatedMap.field("f1"), Bytes.empty(), Expiration.NEVER, hash.clientTime());
+
+    hash.hset("f0", Expiration.NEVER);
+    var _ = hash.answerOf(new Operation.Conditional(put, Condition.ABSENT, 7));
+    hash.update(map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
+    hash.purge();
+
+    assertThat(hash.read(MapDraft::names)).map(Bytes::toUtf8).containsExactly("f0", "f1", "new");
+    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
+  }
+
+  @Test
+  void anExpiredHashStaysHiddenUntilAPurgeLetsGcRemoveAllOfIt() {
+    fillAndExpireIn(10);
+    replicas.now += 90 * DAY;
+    hash.compact();
+    assertThat(hash.hcard()).isZero();
+    assertThat(hash.hget("f0")).isEmpty();
+
+    hash.purge();
+    replicas.now += 2 * DAY;
+    hash.compact();
+
+    assertThat(replicas.stores.getFirst()).isEmpty();
+  }
+
+  @Test
+  void aHeaderWhoseTombstoneIsGoneDoesNotReturn() {
+    fillAndExpireIn(10);
+    replicas.stop(0);
+    hash.update(map -> map.expire(Expiration.NEVER));
+    replicas.now += 9 * DAY;
+    hash.compact();
+    replicas.stop();
+
+    assertThat(hash.hget("f0")).isPresent();
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aHashOfFormat1IsConvertedAlthoughItWasNeverSwept() {
+    hash.hasHeaderTtls = false;
+    hash.fill(size, Expiration.ofDefault(replicas.now + 10));
+    hash.update(map -> map.expire(hash.in(100)));
+    hash.update(map -> map.field("f0").expire(hash.in(50)));
+    replicas.now += 20;
+    hash.hasHeaderTtls = true;
+
+    hash.update(map -> map.expire(hash.in(9 * DAY)));
+    replicas.now += 3 * DAY;
+    hash.compact();
+
+    assertThat(hash.hcard()).isEqualTo(size - 1);
+  }
+
+  @Test
+  void inFormat1AClientWhoseClockIsAheadExtendsAndDeletesToo() {
+    hash.hasHeaderTtls = false;
+    hash.clientAheadMillis = 60_000;
+    hash.fill(size, Expiration.ofDefault(replicas.now + 20));
+    hash.update(map -> map.expire(hash.in(50)));
+    assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(hash.in(50));
+
+    hash.update(MapDraft::delete);
+
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void theFirstWriteToAnOldHashDoesNotUndoAConcurrentPersist() {
+    hash.fill(size, hash.in(100));
+    hash.notes = new LegacyTtl(hash.in(100), Map.of());
+    Consumer<MapDraft> write = map -> map.field("new").set(Bytes.empty(), Expiration.NEVER);
+    KeyDraft delayed = hash.draft(Wanted.NOTHING, write);
+    hash.update(map -> map.expire(Expiration.NEVER));
+
+    assertThat(hash.store(delayed)).isFalse();
+    hash.update(write);
+
+    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
+  }
+
+  @Test
+  void theNoteOfAnEarlierHashDoesNotApplyToANewOne() {
+    hash.notes = new LegacyTtl(hash.in(100), Map.of());
+    hash.fill(size, hash.in(50));
+
+    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
+  }
+
+  @Test
+  void theExpiryOfOtherFieldsIsNoConflict() {
+    fillAndExpireIn(100);
+    hash.update(map -> map.field("f0").expire(hash.in(0)));
+    KeyDraft draft = hash.draft(Wanted.SMALL_MAP, map -> map.expire(hash.in(200)));
+
+    replicas.now += 1;
+
+    assertThat(hash.store(draft)).isTrue();
+  }
+
+  @Test
+  void aClientsTimeExpiresNothing() {
+    fillAndExpireIn(1);
+    replicas.now += 2;
+    KeyDraft early =
+        hash.draft(Wanted.NOTHING, map -> map.field("f0").set(Bytes.empty(), Expiration.NEVER));
+
+    replicas.now -= 2;
+
+    assertThat(hash.store(early)).isFalse();
+  }
+}

@@ -1,0 +1,146 @@
+package network.wcn.domain.replication.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftLimits;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.NotLoadedException;
+import network.wcn.domain.draft.ValueCodec;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySnapshot;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.GcCutoff;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.StorageResponse;
+
+/** One map on {@link VotingReplicas}, and a client that reads and updates it. */
+final class ReplicatedMap {
+  static final MapKey KEY = new MapKey(new Namespace(OperatorId.ZERO, 1), Bytes.utf8("hash"));
+
+  final VotingReplicas replicas = new VotingReplicas();
+  boolean hasHeaderTtls = true;
+  long clientAheadMillis;
+  LegacyTtl notes = LegacyTtl.NONE;
+  private long sequence;
+
+  static RecordKey field(String name) {
+    return KEY.field(Bytes.utf8(name));
+  }
+
+  Expiration in(long seconds) {
+    return Expiration.ofUnixMillis((replicas.now + seconds) * 1_000 + 250);
+  }
+
+  RecordVersion clientTime() {
+    return new RecordVersion(replicas.now * 1_000_000 + clientAheadMillis * 1_000 + ++sequence);
+  }
+
+  /**
+   * Stores the fields f0, f1 and so on at all replicas, as plain writes a minute ago would have.
+   */
+  void fill(int size, Expiration expiration) {
+    StoredRecord value =
+        StoredRecord.value(
+            Bytes.utf8("v"), expiration, new RecordVersion((replicas.now - 60) * 1_000_000));
+    IntStream.range(0, size).forEach(i -> replicas.store(field("f" + i), value, 0, 1, 2, 3, 4));
+  }
+
+  KeyDraft draft(Wanted first, Consumer<MapDraft> function) {
+    DraftLimits limits = hasHeaderTtls ? DraftLimits.DEFAULT.withHeaderTtls() : DraftLimits.DEFAULT;
+    Operation.ReadKey read = new Operation.ReadKey(first.selectionOf(KEY));
+    KeySnapshot snapshot = ((Answer.Snapshot) answerOf(read)).snapshot();
+    KeyDraft draft =
+        limits.newDraft(
+            new LoadedKey(read.selection(), snapshot, Optional.of(notes), false),
+            ValueCodec.PLAIN,
+            TimeToLive.UNLIMITED);
+    try {
+      function.accept(draft.map());
+      return draft;
+    } catch (NotLoadedException _) {
+      return draft(first.and(draft.missing().orElseThrow()), function);
+    }
+  }
+
+  <T> T read(Function<MapDraft, T> function) {
+    List<T> results = new ArrayList<>();
+    var _ = draft(Wanted.NOTHING, map -> results.add(function.apply(map)));
+    return results.getLast();
+  }
+
+  /** Sends a draft's changes, and returns whether they were acknowledged. */
+  boolean store(KeyDraft draft) {
+    KeyDraft.Result result = draft.result();
+    RecordVersion time = clientTime();
+    var update =
+        new Operation.UpdateKey(
+            result.condition(),
+            result.change(),
+            new UpdateId(1, sequence, time),
+            new Turn(time, 0));
+    return replicas.run(update, context -> KeyCoordination.updating(update, hasHeaderTtls, context))
+            instanceof StorageResponse.Succeeded(Answer.Decided decided, _)
+        && decided.outcome() == Answer.Decided.Outcome.APPLIED;
+  }
+
+  /** Preparing the fields of a large map may cost the first attempt. */
+  void update(Consumer<MapDraft> function) {
+    assertThat(IntStream.range(0, 2).anyMatch(_ -> store(draft(Wanted.NOTHING, function))))
+        .isTrue();
+  }
+
+  Answer answerOf(Operation operation) {
+    return ((StorageResponse.Succeeded)
+            replicas.run(operation, context -> Coordination.of(operation, context)))
+        .answer();
+  }
+
+  Optional<LiveRecord> hget(String name) {
+    return ((Answer.Found) answerOf(new Operation.Get(field(name)))).record();
+  }
+
+  void hset(String name, Expiration expiration) {
+    var _ = answerOf(new Operation.Set(field(name), Bytes.utf8("plain"), expiration, clientTime()));
+  }
+
+  long hcard() {
+    return ((Answer.Cardinality) answerOf(new Operation.HCard(KEY.namespace(), KEY.key()))).count();
+  }
+
+  void purge() {
+    var _ =
+        replicas.run(
+            new Operation.Get(field("")), context -> Coordination.ofPurge(KEY, 1, context));
+  }
+
+  /** Runs GC as an engine does, on each record alone. */
+  void compact() {
+    GcCutoff cutoff = GcCutoff.at(replicas.now);
+    replicas.stores.forEach(store ->
+        store
+            .values()
+            .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE));
+  }
+}
