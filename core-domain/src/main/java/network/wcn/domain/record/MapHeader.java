@@ -130,7 +130,9 @@ public record MapHeader(
    */
   public boolean isFieldLive(Expiration fieldExpiration, long nowUnixMillis) {
     return fieldExpiration.unixMillis() > nowUnixMillis
-        && !(hasExpired(nowUnixMillis) && (hasHeaderTtl() || fieldExpiration.equals(expiration)));
+        && !(hasExpired(nowUnixMillis)
+            && (hasHeaderTtl()
+                || (fieldExpiration.isDefault() && fieldExpiration.equals(expiration))));
   }
 
   /** Returns whether a range write may change fields. */

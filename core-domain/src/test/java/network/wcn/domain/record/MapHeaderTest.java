@@ -92,4 +92,12 @@ class MapHeaderTest {
     assertThat(MapHeader.decode(form)).contains(HEADER);
     assertThat(MapHeader.decode(form.slice(0, form.size() - 1))).isEmpty();
   }
+
+  @Test
+  void aNewFieldWhoseOwnTtlEndsInTheSameSecondOutlivesAnExpiredHeader() {
+    MapHeader expired = new MapHeader(false, Expiration.ofUnixMillis(5_200));
+
+    assertThat(expired.isFieldLive(Expiration.ofUnixMillis(5_900), 5_500)).isTrue();
+    assertThat(expired.isFieldLive(Expiration.ofDefault(6), 5_500)).isFalse();
+  }
 }
