@@ -27,6 +27,7 @@ import network.wcn.client.internal.time.ClockSync;
 import network.wcn.client.internal.verified.VerifiedNamespaces;
 import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
@@ -64,6 +65,7 @@ final class Connector implements AutoCloseable {
   private volatile CompletableFuture<NodeSelection.Selected> firstSelection =
       new CompletableFuture<>();
   private volatile Optional<ViewFollower> follower = Optional.empty();
+  private volatile NetworkReleases releases = NetworkReleases.NONE;
 
   /**
    * @param contractData reads the cluster view; without it, only bootstrap nodes are asked
@@ -203,9 +205,9 @@ final class Connector implements AutoCloseable {
     keySpaces.follow(view);
     NodeSelection.Selected selected = selection.select(view);
     if (firstSelection.isDone() || selected.problem().isEmpty()) {
-      fence.follow(
-          ReleaseSettings.in(view.settings()),
-          selected.targets().stream().map(ClientNode::peer).toList());
+      NetworkReleases ofView = ReleaseSettings.in(view.settings());
+      releases = releases.finalized().map(ofView::finalizing).orElse(ofView);
+      fence.follow(ofView, selected.targets().stream().map(ClientNode::peer).toList());
       install(selected.targets());
       direct
           .filter(unused -> selected.isWholeNetwork())
@@ -217,6 +219,11 @@ final class Connector implements AutoCloseable {
       dispatcher.holders().follow(view);
     }
     return selected.trusted();
+  }
+
+  /** Returns the releases of the view. A node with an outdated view undoes no finalization. */
+  NetworkReleases releases() {
+    return releases;
   }
 
   private void install(List<ClientNode> nodes) {

@@ -22,6 +22,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractDataReader;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
@@ -283,6 +284,10 @@ public final class WcnClient implements AutoCloseable {
 
   Dispatcher dispatcher() {
     return dispatcher;
+  }
+
+  NetworkReleases releases() {
+    return connector.releases();
   }
 
   /**

@@ -8,6 +8,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.wcn.domain.Bytes;
@@ -20,6 +21,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
@@ -36,6 +38,7 @@ import network.wcn.port.time.WallClock;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.ClusterJson;
 import network.wcn.wire.json.ClusterStreamItem;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +77,11 @@ public final class FakeNodes implements RpcTransport {
   /** The node that was asked for the view last. */
   volatile Optional<InetSocketAddress> viewSource = Optional.empty();
 
+  /** Nodes that have a view of their own, and report its finalized release with their time. */
+  final Map<InetSocketAddress, ContractView> ownViews = new ConcurrentHashMap<>();
+
+  final List<Operation.UpdateKey> updates = new CopyOnWriteArrayList<>();
+
   private final InMemoryStore store = new InMemoryStore();
   private final BlockingQueue<Bytes> events = new LinkedBlockingQueue<>();
   private volatile @Nullable ContractView view;
@@ -109,16 +117,20 @@ public final class FakeNodes implements RpcTransport {
   @Override
   public void close() {}
 
-  private Bytes answer(Api api, RpcMethod method, Bytes request) {
-    if (api != Api.CLUSTER) {
+  private Bytes answer(LinkTarget target, RpcMethod method, Bytes request) {
+    if (target.api() != Api.CLUSTER) {
       Operation operation = StorageCodec.decodeRequest(method, request).operation();
+      if (operation instanceof Operation.UpdateKey update) {
+        updates.add(update);
+      }
       Refusal refusal = ofCompareAndSet;
       return StorageCodec.encodeResponse(
           refusal != null && operation instanceof Operation.CompareAndSet
               ? StorageResponse.of(refusal)
               : store.apply(operation, TimeToLive.MAX, clock.unixMicros() / 1_000));
     }
-    ContractView current = view;
+    ContractView own = ownViews.get(target.address());
+    ContractView current = own == null ? view : own;
     if (current == null) {
       throw new IllegalStateException("this network has no view");
     }
@@ -159,14 +171,22 @@ public final class FakeNodes implements RpcTransport {
       } else if (refusal != null) {
         outcome.answered(StorageCodec.encodeResponse(StorageResponse.of(refusal)));
       } else if (!mute.contains(target.address())) {
-        outcome.answered(answer(target.api(), method, request));
+        outcome.answered(answer(target, method, request));
       }
     }
 
     private void tellTime(CallOutcome outcome) {
       if (tellsTime) {
         long aheadMicros = secondsAhead.getOrDefault(target.address(), 0L) * 1_000_000;
-        outcome.answered(TimeCodec.encode(OptionalLong.of(clock.unixMicros() + aheadMicros)));
+        ContractView own = ownViews.get(target.address());
+        NetworkReleases releases =
+            own == null ? NetworkReleases.NONE : ReleaseSettings.in(own.settings());
+        outcome.answered(
+            TimeCodec.encode(
+                OptionalLong.of(clock.unixMicros() + aheadMicros),
+                TimeToLive.MAX,
+                releases.hasAtomicKeys(),
+                releases.hasHeaderTtls()));
       } else {
         outcome.failed(new LinkException(LinkException.Kind.STREAM_FINISHED, "unknown method"));
       }

@@ -30,8 +30,7 @@ final class CallQueue {
    * Returns a runner that queues operations here. Once the queue is closed, it runs them directly.
    */
   OperationRunner runner() {
-    return new OperationRunner(
-        this::add, network.maxInFlight(), network.updates(), network.takesBatches());
+    return network.beginningWith(this::add);
   }
 
   private CompletableFuture<Answer> add(Operation operation) {

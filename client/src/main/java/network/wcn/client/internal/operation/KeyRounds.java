@@ -130,8 +130,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
 
   private UpdateId nextId(NamespaceOperations operations) {
     return queues.nextUpdateId(
-        operations.clock().nextVersion(operations.single(key.key())),
-        operations.clock().hasHeaderTtls());
+        operations.clock().nextVersion(operations.single(key.key())), operations.hasHeaderTtls());
   }
 
   private void deleteLegacyTtl(NamespaceOperations operations) {

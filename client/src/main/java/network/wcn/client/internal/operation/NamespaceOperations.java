@@ -41,6 +41,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -228,7 +229,7 @@ public final class NamespaceOperations {
   CombinedSteps combine(List<CombinedSteps.Step> steps) {
     DraftLimits limits = updates().limits();
     return CombinedSteps.prefixOf(
-        steps, clock.maxTtl(), clock.hasHeaderTtls() ? limits.withHeaderTtls() : limits);
+        steps, clock.maxTtl(), hasHeaderTtls() ? limits.withHeaderTtls() : limits);
   }
 
   CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {
@@ -245,6 +246,15 @@ public final class NamespaceOperations {
 
   public boolean hasAtomicKeys() {
     return runner.updates().isPresent() && clock.hasAtomicKeys();
+  }
+
+  /** The clock knows only the parent network, and a key space finalizes releases on its own. */
+  boolean hasHeaderTtls() {
+    return runner
+        .keySpaceReleases()
+        .apply(namespace)
+        .map(NetworkReleases::hasHeaderTtls)
+        .orElseGet(clock::hasHeaderTtls);
   }
 
   private UpdateQueues updates() {

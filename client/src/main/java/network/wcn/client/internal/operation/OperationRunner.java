@@ -4,8 +4,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import network.wcn.client.OperationException;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.release.NetworkReleases;
 
 /**
  * Executes the operations of a namespace.
@@ -16,13 +18,26 @@ import network.wcn.domain.operation.Operation;
  * @param updates empty if the namespace does not support compare-and-set
  * @param takesBatches whether several operations can be sent in one call; false if the client calls
  *     the replicas itself
+ * @param keySpaceReleases what is known of the releases of the key space that stores a namespace;
+ *     empty if it is in none
  */
 public record OperationRunner(
     Function<Operation, CompletableFuture<Answer>> begin,
     Function<Operation, CompletableFuture<Answer>> beginNearest,
     int maxInFlight,
     Optional<UpdateQueues> updates,
-    boolean takesBatches) {
+    boolean takesBatches,
+    Function<Namespace, Optional<NetworkReleases>> keySpaceReleases) {
+  /** Creates a runner that knows of no key spaces. */
+  public OperationRunner(
+      Function<Operation, CompletableFuture<Answer>> begin,
+      Function<Operation, CompletableFuture<Answer>> beginNearest,
+      int maxInFlight,
+      Optional<UpdateQueues> updates,
+      boolean takesBatches) {
+    this(begin, beginNearest, maxInFlight, updates, takesBatches, unused -> Optional.empty());
+  }
+
   /** Creates a runner that treats nearest reads like any other operation. */
   public OperationRunner(
       Function<Operation, CompletableFuture<Answer>> begin,
@@ -33,6 +48,11 @@ public record OperationRunner(
   }
 
   OperationRunner withNearestReads() {
-    return new OperationRunner(beginNearest, maxInFlight, updates, takesBatches);
+    return beginningWith(beginNearest);
+  }
+
+  /** Returns a runner that passes every operation to {@code other}. */
+  OperationRunner beginningWith(Function<Operation, CompletableFuture<Answer>> other) {
+    return new OperationRunner(other, other, maxInFlight, updates, takesBatches, keySpaceReleases);
   }
 }
