@@ -11,11 +11,14 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.domain.release.Release;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * The key spaces that were registered after a backup was made. Without them, a restored network
@@ -25,6 +28,8 @@ import network.wcn.wire.onchain.KeySpaceSettings;
 record LaterRegistrations(KeySpaceRegistry registry) {
   static final String REMINDER =
       "If a key space was registered after that time, check that wcn network key-space list shows it before you start its clients. Otherwise they get outdated records; see docs/deploy/key-spaces.md#restoring.";
+
+  private static final Release FIRST_WITH_KEY_SPACES = new Release(0, 7, 0);
 
   /** Returns none if the view is missing, older than the backup, or of an unrelated network. */
   static LaterRegistrations find(
@@ -60,10 +65,19 @@ record LaterRegistrations(KeySpaceRegistry registry) {
     }
   }
 
+  /**
+   * Also finalizes the release that the registrations needed, which the backup may predate. Clients
+   * would otherwise treat the key spaces' atomic keys as separate fields.
+   */
   ContractView appliedTo(ContractView view) {
+    if (registry.entries().isEmpty()) {
+      return view;
+    }
+    ContractSettings settings =
+        ReleaseSettings.appliedTo(
+            view.settings(), ReleaseSettings.in(view.settings()).finalizing(FIRST_WITH_KEY_SPACES));
     return view.withSettings(
-        KeySpaceSettings.appliedTo(
-            view.settings(), KeySpaceSettings.in(view.settings()).updatedBy(registry)));
+        KeySpaceSettings.appliedTo(settings, KeySpaceSettings.in(settings).updatedBy(registry)));
   }
 
   List<String> warnings() {

@@ -217,6 +217,9 @@ class RestoreCommandTest {
 
     assertThat(result.err()).contains("stays in the key space eu");
     assertThat(KeySpaceSettings.in(savedView("again").settings())).isEqualTo(registry);
+    assertThat(ReleaseSettings.in(savedView("again").settings()).hasAtomicKeys())
+        .as("clients treat the key space's hashes as atomic keys")
+        .isTrue();
   }
 
   private ContractView savedView(String name) throws IOException {
