@@ -1,5 +1,6 @@
 package network.wcn.simulator.command;
 
+import java.math.BigInteger;
 import java.util.List;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.gateway.resp.Reply;
@@ -7,6 +8,7 @@ import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.world.SimulatedChain;
+import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.World;
 
 /**
@@ -16,8 +18,11 @@ import network.wcn.simulator.world.World;
 final class KeySpaceProbe {
   private final World world;
 
-  /** When the registration takes the namespace for empty. */
+  /** The earliest time at which the registration takes the namespace for empty. */
   private long handedOverNanos = Long.MAX_VALUE;
+
+  private BigInteger registeredVersion = BigInteger.ZERO;
+  private boolean haveNodesSeenIt;
 
   KeySpaceProbe(World world) {
     this.world = world;
@@ -30,12 +35,21 @@ final class KeySpaceProbe {
         && handedOverNanos == Long.MAX_VALUE) {
       world.trace(() -> "a namespace is registered in a key space");
       world.chain.registerKeySpace();
+      registeredVersion = world.chain.view().version();
       handedOverNanos =
           world.nowNanos()
               + KeySpaceRegistry.timeToStopWrites(world.nodes().getFirst().view().settings())
                   .toNanos();
     }
-    return world.nowNanos() > handedOverNanos;
+    if (world.nowNanos() <= handedOverNanos) {
+      return false;
+    }
+    // A real registration also waits until every node that replies has the view.
+    haveNodesSeenIt |=
+        world.nodes().stream()
+            .filter(SimulatedNode::isUp)
+            .allMatch(node -> node.view().contract().version().compareTo(registeredVersion) >= 0);
+    return haveNodesSeenIt;
   }
 
   /** Blocks. */
