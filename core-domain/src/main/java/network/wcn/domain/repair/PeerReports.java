@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.release.NetworkReleases;
 
 /**
  * Collects what other nodes report about our replica's {@link MissedWrites}, for the next check-in.
@@ -17,7 +18,8 @@ import network.wcn.domain.identity.PeerId;
  * <p>An operator <em>agrees</em> if one of its nodes has answered that its writes reach us. Nodes
  * before 0.8.0 keep no list of missed writes. They take the request for a {@link
  * RepairRequest.Begin}, which they accept only if they reach us. Nodes without full repair cannot
- * say even that, and agree as long as they are connected.
+ * say even that, and agree as long as they are connected. A finalized network has no such nodes, so
+ * there a call that ends without a reply means overload, and never agreement.
  *
  * <p>Not thread-safe.
  */
@@ -54,13 +56,15 @@ public final class PeerReports {
   }
 
   /** Returns the requests to send now. The end of each must be passed to {@link #onReply}. */
-  public Map<Source, RepairRequest.GetMissed> ask(Set<Source> connected, int ownSlot, Moment now) {
+  public Map<Source, RepairRequest.GetMissed> ask(
+      Set<Source> connected, int ownSlot, NetworkReleases releases, Moment now) {
     exchanges.keySet().retainAll(connected);
     Map<Source, RepairRequest.GetMissed> requests = new LinkedHashMap<>();
     for (Source source : connected) {
       Exchange exchange = exchanges.computeIfAbsent(source, unused -> new Exchange());
       boolean isLegacy =
-          LegacyGc.appliesToNode(exchange.receivedMark != 0, exchange.unansweredCalls);
+          releases.finalized().isEmpty()
+              && LegacyGc.appliesToNode(exchange.receivedMark != 0, exchange.unansweredCalls);
       if (isLegacy) {
         exchange.agreedAt = Optional.of(now);
       }

@@ -10,6 +10,8 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +156,19 @@ class MissedWritesTest {
             member -> member.replies = _ -> new RepairReply.Failed("it has not reconnected yet"));
     network.settle();
     assertThat(c.catchUp()).isEqualTo(CatchUp.RUNNING);
+  }
+
+  @Test
+  void overloadedPeersOfAFinalizedNetworkAreNotTakenForLegacyNodes() {
+    network.releases = NetworkReleases.NONE.finalizing(new Release(0, 7, 0));
+    List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
+    miss(key(1));
+    network.passSeconds(35);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.RUNNING);
+
+    List.of(a, b).forEach(member -> member.replies = reply -> reply);
+    network.passSeconds(2);
+    assertHasCaughtUp();
   }
 
   @Test

@@ -33,6 +33,7 @@ import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.listing.KeyScan;
@@ -54,6 +55,7 @@ final class ThreeReplicas {
           .toList();
 
   long now = 1_800_000_000L;
+  NetworkReleases releases = NetworkReleases.NONE;
   final Member a = new Member(0);
   final Member b = new Member(1);
   final Member c = new Member(2);
@@ -171,7 +173,7 @@ final class ThreeReplicas {
               .map(ThreeReplicas::nodeOf)
               .collect(Collectors.toSet());
       reports
-          .ask(connected, ownSlot, moment())
+          .ask(connected, ownSlot, releases, moment())
           .forEach((source, request) ->
               reports.onReply(source, ownSlot, moment(), ask(source.slot(), request)));
       return reports.nextDelivery(driver.neighbours(), moment());

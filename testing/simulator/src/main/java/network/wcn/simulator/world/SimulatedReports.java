@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.MissedWrites;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.Neighbours;
@@ -50,7 +51,7 @@ final class SimulatedReports {
     }
     Moment now = node.now();
     reports
-        .ask(connected.keySet(), node.slot, now)
+        .ask(connected.keySet(), node.slot, releases(), now)
         .forEach((source, request) ->
             reports.onReply(
                 source,
@@ -58,6 +59,13 @@ final class SimulatedReports {
                 now,
                 Objects.requireNonNull(connected.get(source)).reports().answer(request)));
     return reports.nextDelivery(neighbours, now);
+  }
+
+  /** Some schedules run legacy servers under a finalized view, which a real network rules out. */
+  private NetworkReleases releases() {
+    return world.nodes().stream().allMatch(other -> other.database().gc.supportsFullRepair())
+        ? node.view().releases()
+        : NetworkReleases.NONE;
   }
 
   private RepairReply answer(RepairRequest.GetMissed request) {

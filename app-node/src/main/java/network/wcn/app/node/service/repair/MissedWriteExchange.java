@@ -79,7 +79,7 @@ public final class MissedWriteExchange implements WriteWatch.Listener {
     Map<PeerReports.Source, RepairRequest.GetMissed> requests;
     synchronized (this) {
       missedWrites.noteAbsences(neighbours, reached::contains);
-      requests = reports.ask(links.keySet(), neighbours.ownSlot(), now);
+      requests = reports.ask(links.keySet(), neighbours.ownSlot(), view.releases(), now);
     }
     CountDownLatch pending = new CountDownLatch(requests.size());
     requests.forEach((source, request) ->
