@@ -232,7 +232,7 @@ class ReleasedKeysIT {
 
   @Test
   void aRenewalAfterFinalizingMovesTheTtlIntoTheHeader(@TempDir Path directory) throws IOException {
-    long renewed = IN_TEN_DAYS + 7_001;
+    long renewed = IN_TEN_DAYS + 7_500;
     Map<String, Integer> sizes =
         Map.of(
             "noted",

@@ -220,8 +220,6 @@ public final class KeyDraft {
         ? Optional.empty()
         : Optional.of(
             MapHeader.forClients(
-                edit.isSet(),
-                edit.expiration(),
-                changesTtl && !edit.expiration().equals(Expiration.NEVER)));
+                edit.isSet(), edit.expiration(), changesTtl && edit.expiration().isExplicit()));
   }
 }

@@ -8,11 +8,22 @@ package network.wcn.domain.record;
  * @param deletedUpTo selects the values up to this version
  * @param extendedToSeconds selects the fields that have no TTL of their own, but are stored with an
  *     expiration before this Unix second; 0 for none
+ * @param selectsUnlimited also selects the fields that never expire, for a map that goes back to a
+ *     default TTL
  */
 public record FieldFilter(
-    MapHeader header, RecordVersion deletedUpTo, long extendedToSeconds, long nowUnixSeconds) {
+    MapHeader header,
+    RecordVersion deletedUpTo,
+    long extendedToSeconds,
+    boolean selectsUnlimited,
+    long nowUnixSeconds) {
   /** As {@code deletedUpTo}, selects every value. */
   public static final RecordVersion ALL_VERSIONS = new RecordVersion(Long.MAX_VALUE - 1);
+
+  public FieldFilter(
+      MapHeader header, RecordVersion deletedUpTo, long extendedToSeconds, long nowUnixSeconds) {
+    this(header, deletedUpTo, extendedToSeconds, /* selectsUnlimited= */ false, nowUnixSeconds);
+  }
 
   /**
    * What decides whether a filter selects any of some fields, and their highest version.
@@ -21,14 +32,17 @@ public record FieldFilter(
    * @param earliestSeconds the earliest expiration that is not a field's own TTL; 0 for a copied
    *     TTL
    */
-  public record Summary(long highestMicros, long lowestValueMicros, long earliestSeconds) {
-    public static final Summary EMPTY = new Summary(0, Long.MAX_VALUE, Long.MAX_VALUE);
+  public record Summary(
+      long highestMicros, long lowestValueMicros, long earliestSeconds, boolean hasUnlimited) {
+    public static final Summary EMPTY =
+        new Summary(0, Long.MAX_VALUE, Long.MAX_VALUE, /* hasUnlimited= */ false);
 
     public Summary and(Summary other) {
       return new Summary(
           Math.max(highestMicros, other.highestMicros),
           Math.min(lowestValueMicros, other.lowestValueMicros),
-          Math.min(earliestSeconds, other.earliestSeconds));
+          Math.min(earliestSeconds, other.earliestSeconds),
+          hasUnlimited || other.hasUnlimited);
     }
   }
 
@@ -37,12 +51,15 @@ public record FieldFilter(
     // A TTL change counts even without its value, which another replica may have.
     boolean mayHaveValue =
         field.kind() == PayloadKind.VALUE || field.mayExtendValue(nowUnixSeconds);
+    long seconds =
+        mayHaveValue && field.version().isAfter(header.clearedAt())
+            ? inheritedSecondsOf(field)
+            : Long.MAX_VALUE;
     return new Summary(
         field.version().micros(),
         field.kind() == PayloadKind.VALUE ? field.payloadVersion().micros() : Long.MAX_VALUE,
-        mayHaveValue && field.version().isAfter(header.clearedAt())
-            ? inheritedSecondsOf(field)
-            : Long.MAX_VALUE);
+        seconds,
+        seconds == Expiration.NEVER.unixSeconds());
   }
 
   private long inheritedSecondsOf(RecordHeader field) {
@@ -66,7 +83,8 @@ public record FieldFilter(
 
   public boolean selectsAnyOf(Summary fields) {
     return fields.lowestValueMicros <= deletedUpTo.micros()
-        || fields.earliestSeconds < extendedToSeconds;
+        || fields.earliestSeconds < extendedToSeconds
+        || (selectsUnlimited && fields.hasUnlimited);
   }
 
   /** Returns whether this is for a delete of the map, which needs the versions of all fields. */

@@ -7,10 +7,7 @@ import java.util.List;
  * A map's TTL, stored in its header and nowhere else. It can only shorten the life of a field: a
  * field that follows it is stored with a later expiration, usually {@link Expiration#NEVER}.
  *
- * @param expiration {@linkplain Expiration#isExplicit explicit}, unless the TTL was removed in a
- *     network with a maximum TTL
  * @param covers the values up to this version expire with the map. Only plain writes can be later
- *     than an explicit TTL
  * @param hasCopies whether fields may still have the copy of {@code expiration} that an earlier
  *     release gave them
  */
@@ -35,10 +32,14 @@ public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean has
     return !version.isAfter(covers) || isInherited(stored);
   }
 
-  /** Returns the expiration that a plain read reports: the earlier of the field's and the map's. */
+  /**
+   * Returns the expiration that a plain read reports: the earlier of the field's and the map's. The
+   * map's is rounded up to a second, so that it does not become the field's own TTL if a client
+   * writes it back.
+   */
   public Expiration effective(RecordVersion version, Expiration stored) {
     return appliesTo(version, stored) && stored.unixMillis() > expiration.unixMillis()
-        ? expiration
+        ? expiration.withDetail(0)
         : stored;
   }
 
@@ -56,15 +57,6 @@ public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean has
 
   /** Returns this TTL after an atomic update has written {@code field}. */
   public HeaderTtl after(RecordHeader field) {
-    if (expiration.isExplicit()) {
-      return new HeaderTtl(
-          expiration, Collections.max(List.of(covers, field.version())), hasCopies);
-    }
-    // Nobody has asked for this expiration, so it must not end a field that gets a later one.
-    boolean isExtended =
-        !field.payloadVersion().isAfter(covers) && field.expiration().compareTo(expiration) > 0;
-    return isExtended
-        ? new HeaderTtl(Expiration.ofDefault(field.expiration().unixSeconds()), covers, hasCopies)
-        : this;
+    return new HeaderTtl(expiration, Collections.max(List.of(covers, field.version())), hasCopies);
   }
 }

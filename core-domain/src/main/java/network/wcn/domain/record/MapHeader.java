@@ -85,7 +85,7 @@ public record MapHeader(
   public static MapHeader forClients(boolean isSet, Expiration expiration, boolean hasHeaderTtl) {
     return new MapHeader(
         isSet,
-        isSet || hasHeaderTtl || expiration.isExplicit() ? expiration : Expiration.NEVER,
+        isSet || expiration.isExplicit() ? expiration : Expiration.NEVER,
         BEFORE_ALL,
         hasHeaderTtl ? HEADER_TTL_MARK : Optional.empty());
   }

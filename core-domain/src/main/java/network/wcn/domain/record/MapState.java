@@ -72,10 +72,10 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
    * a renewal.
    */
   public MapState expired() {
-    HeaderTtl passed = ttl.orElseThrow();
-    MapHeader rest = passed.expiration().isExplicit() ? MapHeader.NONE : header;
+
     return new MapState(
-        new MapHeader(rest.isSet(), rest.expiration(), passed.covers(), header.ttlChange()),
+        new MapHeader(
+            /* isSet= */ false, Expiration.NEVER, ttl.orElseThrow().covers(), header.ttlChange()),
         Optional.empty(),
         Purge.PENDING);
   }

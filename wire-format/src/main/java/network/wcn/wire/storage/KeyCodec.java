@@ -210,13 +210,15 @@ final class KeyCodec {
     out.bytes(filter.header().encode());
     out.u64(filter.deletedUpTo().micros());
     out.u64(filter.extendedToSeconds());
+    out.bool(filter.selectsUnlimited());
     out.u64(filter.nowUnixSeconds());
     out.option(scan.after(), PostcardWriter::bytes);
   }
 
   static RequestTrailer.FieldScan readScan(PostcardReader in) {
     return new RequestTrailer.FieldScan(
-        new FieldFilter(readMapHeader(in), RecordCodec.readVersion(in), in.u64(), in.u64()),
+        new FieldFilter(
+            readMapHeader(in), RecordCodec.readVersion(in), in.u64(), in.bool(), in.u64()),
         in.option(PostcardReader::bytes));
   }
 

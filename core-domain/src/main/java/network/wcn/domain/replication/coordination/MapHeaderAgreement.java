@@ -120,7 +120,7 @@ final class MapHeaderAgreement extends Coordination {
   }
 
   /** Returns the version of the value of the field that was read. */
-  RecordVersion valueVersion() {
+  private RecordVersion valueVersion() {
     return fieldHeaders.stream()
         .map(RecordHeader::payloadVersion)
         .max(Comparator.naturalOrder())

@@ -26,12 +26,11 @@ final class SetExpCoordination extends Coordination {
   private static final Purpose WRITE_STEP = Purpose.QUERY;
 
   private final Coordination read;
-  private final Operation.SetExp change;
-  private Coordination write;
+  private final Coordination write;
 
   SetExpCoordination(Operation.SetExp change, CoordinationContext context) {
     super(context);
-    this.change = change;
+
     this.read = Coordination.of(new Operation.GetExp(change.recordKey()), context);
     this.write = new WriteCoordination(change, context);
   }
@@ -71,25 +70,8 @@ final class SetExpCoordination extends Coordination {
     if (!isLive) {
       calls.answer(WriteCoordination.DONE);
     } else if (!calls.isAnswered()) {
-      limitToMapTtl();
-      forwardEffects(WRITE_STEP, write.begin());
-    }
-  }
 
-  /** A field cannot outlive the TTL of its map, so it follows that TTL instead of a longer one. */
-  private void limitToMapTtl() {
-    if (read instanceof MapHeaderAgreement field) {
-      field
-          .mapState()
-          .ttl()
-          .filter(ttl ->
-              !field.valueVersion().isAfter(ttl.covers())
-                  && change.expiration().unixMillis() >= ttl.expiration().unixMillis())
-          .ifPresent(ttl ->
-              write =
-                  new WriteCoordination(
-                      new Operation.SetExp(change.recordKey(), ttl.inherited(), change.version()),
-                      context));
+      forwardEffects(WRITE_STEP, write.begin());
     }
   }
 }

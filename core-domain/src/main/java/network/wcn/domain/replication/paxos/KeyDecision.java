@@ -74,7 +74,11 @@ public record KeyDecision(
         edit.get().clearsFields()
             ? new FieldFilter(header, FieldFilter.ALL_VERSIONS, 0, second)
             : new FieldFilter(
-                header, RecordVersion.NONE, edit.get().expiration().unixSeconds(), second));
+                header,
+                RecordVersion.NONE,
+                edit.get().expiration().unixSeconds(),
+                edit.get().expiration().isDefault(),
+                second));
   }
 
   private static boolean concernsAllFields(KeyChange.HeaderEdit edit) {
@@ -122,7 +126,7 @@ public record KeyDecision(
     KeyWrites writes = new KeyWrites(selection, view, requested, nowUnixMillis);
     Optional<KeyChange.HeaderEdit> header = request.change().header();
     if (found.isPresent() && !found.get().needsRest()) {
-      writes.prepareExpire(header.orElseThrow(), found.get());
+      writes.prepareExpire(request.change(), found.get());
       return new Proposal(log.withWrites(writes.toRecords(), requested), Optional.empty());
     }
     if (header.isPresent()) {

@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.paxos;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
@@ -89,32 +91,46 @@ final class KeyWrites {
                 edit.expiration(),
                 map.header().clearedAt(),
                 map.header().ttlChange()),
-            map.ttl().filter(ttl -> !ttl.expiration().isExplicit()),
+            Optional.empty(),
             map.purge());
     writesHeader = true;
   }
 
-  /** Deletes all stored fields. If they fit into this update, it purges them too. */
+  /**
+   * Deletes all fields: by tombstones if they fit into this update, and otherwise by the header.
+   *
+   * <p>A plain write may have arrived between the view and the scan. It must stay if it would have
+   * changed what the update has read, so the view decides wherever it knows a field.
+   */
   void clear(KeyChange.HeaderEdit edit, ScannedFields found) {
     floor = above(found.highest());
-    if (!found.hasMoreNames()) {
-      found.names().forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
+    boolean isWholeMapRead = view.end() == KeyView.End.END_OF_MAP;
+    boolean usesHeader =
+        map.header().ttlChange().isPresent() || (found.hasMoreNames() && !isWholeMapRead);
+    if (!usesHeader) {
+      List<Bytes> names =
+          isWholeMapRead ? view.leading().stream().map(MapEntry::field).toList() : found.names();
+      names.forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
+      // Index 0 is the single record.
+      for (int i = 1; i < named.size(); i++) {
+        Optional<StoredRecord> read = view.named().get(i);
+        writes.replace(
+            named.get(i), belowDelayedWrites(tombstoneFor(read), read, RecordVersion.NONE));
+      }
     }
-    // Tombstones alone suffice for a map whose header has never hidden anything.
-    boolean hides = found.hasMoreNames() || !before.versionFloor().isNone();
     map =
         new MapState(
             new MapHeader(
                 edit.isSet(),
                 edit.expiration(),
-                hides ? floor : RecordVersion.NONE,
+                usesHeader ? floor : map.header().clearedAt(),
                 Optional.empty()),
             edit.replacedExpiration().flatMap(unused -> ttlOf(edit.expiration(), floor)),
-            found.hasMoreNames() ? MapState.Purge.PENDING : MapState.Purge.DONE);
+            usesHeader ? MapState.Purge.PENDING : purgeInFormat2());
     writesHeader = true;
   }
 
-  /** Changes the map's TTL, given all fields that are stored with too early an expiration. */
+  /** Changes the map's TTL, or removes it, given all fields whose stored expirations do not fit. */
   void expire(KeyChange.HeaderEdit edit, ScannedFields found) {
     map =
         new MapState(
@@ -130,26 +146,68 @@ final class KeyWrites {
    * Extends some fields ahead of a TTL change that has too many for one update. If the map has a
    * TTL, that still ends them.
    */
-  void prepareExpire(KeyChange.HeaderEdit edit, ScannedFields found) {
+  void prepareExpire(KeyChange change, ScannedFields found) {
+    KeyChange.HeaderEdit edit = change.header().orElseThrow();
     Expiration current = edit.replacedExpiration().orElseThrow();
+    MapHeader old = map.header();
+    Expiration later =
+        Expiration.ofDefault(
+            Math.min(
+                edit.expiration().unixSeconds() + RETRY_MARGIN_SECONDS,
+                Expiration.NEVER.unixSeconds()));
     if (current.isExplicit()) {
-      MapHeader old = map.header();
       boolean hasCopies = map.ttl().map(HeaderTtl::hasCopies).orElse(true);
       map =
           new MapState(
-              new MapHeader(old.isSet(), current, old.clearedAt(), old.ttlChange()),
+              withExpiration(current),
               Optional.of(new HeaderTtl(current, above(floor), hasCopies)),
               purgeInFormat2());
-      extend(found, unused -> Expiration.NEVER);
-    } else {
-      Expiration later =
-          new Expiration(
-              Math.min(
-                  edit.expiration().unixSeconds() + RETRY_MARGIN_SECONDS,
-                  Expiration.NEVER.unixSeconds()));
-      extend(
-          found,
-          stored -> stored.compareTo(later) < 0 ? later.withDetail(stored.detail()) : stored);
+    } else if (old.isSet() && old.expiration().compareTo(edit.expiration()) < 0) {
+      // The header of a set has to outlive its members, also those that a retry extends.
+      map =
+          new MapState(
+              withExpiration(
+                  Expiration.ofDefault(
+                      Math.min(
+                          later.unixSeconds() + RETRY_MARGIN_SECONDS,
+                          Expiration.NEVER.unixSeconds()))),
+              map.ttl(),
+              map.purge());
+    }
+    extend(
+        found,
+        stored -> {
+          if (!edit.expiration().isExplicit()) {
+            return later;
+          }
+          return current.isExplicit()
+              ? Expiration.NEVER
+              : Collections.max(List.of(stored, later.withDetail(stored.detail())));
+        });
+    markOwnTtls(change);
+  }
+
+  private MapHeader withExpiration(Expiration expiration) {
+    MapHeader old = map.header();
+    return new MapHeader(old.isSet(), expiration, old.clearedAt(), old.ttlChange());
+  }
+
+  /**
+   * Applies the edits that only make an expiration exact. They come from the notes of 0.5.0, which
+   * no longer count once the map has a header.
+   */
+  private void markOwnTtls(KeyChange change) {
+    for (int i = 1; i < change.named().size(); i++) {
+      if (change.named().get(i).orElse(null) instanceof KeyChange.Expire mark
+          && mark.expiration().isExact()
+          && view.named()
+              .get(i)
+              .map(field -> field.header().expiration())
+              .filter(stored ->
+                  !stored.isExact() && stored.unixMillis() == mark.expiration().unixMillis())
+              .isPresent()) {
+        edit(i, mark);
+      }
     }
   }
 
@@ -207,7 +265,7 @@ final class KeyWrites {
 
   private static Optional<HeaderTtl> ttlOf(Expiration expiration, RecordVersion covers) {
     return Optional.of(new HeaderTtl(expiration, covers, /* hasCopies= */ false))
-        .filter(unused -> !expiration.equals(Expiration.NEVER));
+        .filter(unused -> expiration.isExplicit());
   }
 
   private MapState.Purge purgeInFormat2() {
@@ -245,9 +303,7 @@ final class KeyWrites {
   private Expiration toStore(RecordKey record, Expiration wanted) {
     boolean followsMap =
         record instanceof RecordKey.Field
-            && map.ttl()
-                .filter(ttl -> ttl.expiration().isExplicit() && ttl.isInherited(wanted))
-                .isPresent();
+            && map.ttl().filter(ttl -> ttl.isInherited(wanted)).isPresent();
     return followsMap ? Expiration.NEVER : wanted;
   }
 

@@ -2,6 +2,7 @@ package network.wcn.domain.replication.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
@@ -14,6 +15,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,8 +66,7 @@ class HeaderTtlTest {
     assertThat(hash.hcard()).isEqualTo(size);
     hash.purge();
 
-    assertThat(hash.hget("f1").orElseThrow().expiration().unixMillis())
-        .isEqualTo(renewed.unixMillis());
+    assertThat(hash.hget("f1").orElseThrow().expiration()).isEqualTo(renewed);
   }
 
   @Test
@@ -273,5 +274,99 @@ class HeaderTtlTest {
     replicas.now -= 2;
 
     assertThat(hash.store(early)).isFalse();
+  }
+
+  /** Runs {@code action} once, just before the first request of a type. */
+  private void before(Class<? extends ReplicaRequest> type, Runnable action) {
+    replicas.isLost =
+        ask -> {
+          if (type.isInstance(ask.request())) {
+            replicas.stop();
+            action.run();
+          }
+          return false;
+        };
+  }
+
+  @Test
+  void readingAndDeletingAllFieldsLosesNoConcurrentPlainWrite() {
+    hash.fill(Math.min(size, 1_024), Expiration.NEVER);
+    hash.update(map -> map.expire(hash.in(100)));
+    before(
+        ReplicaRequest.ScanFields.class,
+        () -> List.of("f0", "new").forEach(name -> hash.hset(name, Expiration.NEVER)));
+
+    hash.update(map -> {
+      map.names().forEach(name -> assertThat(map.field(name).value()).isPresent());
+      map.delete();
+    });
+
+    assertThat(hash.hcard()).isEqualTo(2);
+  }
+
+  @Test
+  void aKeepAliveOfAFieldDoesNotUndoAConcurrentRenewal() {
+    fillAndExpireIn(100);
+    before(ReplicaRequest.Write.class, () -> hash.update(map -> map.expire(hash.in(900))));
+
+    var _ =
+        hash.answerOf(
+            new Operation.SetExp(
+                ReplicatedMap.field("f0"), new Expiration(replicas.now + 900), hash.clientTime()));
+    replicas.now += 200;
+
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void goingBackToTheDefaultTtlEndsOnlyTheFieldsWithoutTheirOwn() {
+    fillAndExpireIn(9 * DAY);
+    hash.update(map -> map.field("f0").expire(hash.in(5 * DAY)));
+
+    hash.update(map -> map.expire(Expiration.ofDefault(replicas.now + DAY)));
+    replicas.now += 2 * DAY;
+
+    assertThat(hash.hcard()).isOne();
+  }
+
+  @Test
+  void aFieldKeepsTheOwnTtlThatAnOldNoteMarks() {
+    Expiration ofMap = new Expiration(replicas.now + 1_000);
+    Expiration own = new Expiration(replicas.now + 50);
+    hash.fill(size, ofMap);
+    hash.hset("f1", own);
+    hash.notes = new LegacyTtl(ofMap, Map.of(Bytes.utf8("f1"), own));
+
+    hash.update(map -> map.expire(hash.in(9_000)));
+    replicas.now += 2_000;
+
+    assertThat(hash.hcard()).isEqualTo(size - 1);
+  }
+
+  @Test
+  void aSetStaysASetIfItsTtlChangeEndsAfterTheFirstCommit() {
+    Expiration byDefault = Expiration.ofDefault(replicas.now + 100);
+    hash.update(map -> map.addMember(Bytes.utf8("a"), byDefault));
+    hash.fill(size, byDefault);
+    before(
+        ReplicaRequest.CommitKey.class,
+        () -> replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.PrepareKey);
+
+    boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9 * DAY))));
+    replicas.stop();
+    replicas.now += 2 * DAY;
+
+    assertThat(hash.<Boolean>read(MapDraft::isSet)).isTrue();
+  }
+
+  @Test
+  void aFieldThatIsWrittenBackWithItsExpirationStillFollowsTheHash() {
+    fillAndExpireIn(100);
+    hash.hset("f0", hash.hget("f0").orElseThrow().expiration());
+
+    hash.update(map -> map.expire(hash.in(900)));
+    replicas.now += 200;
+
+    assertThat(hash.hcard()).isEqualTo(size);
   }
 }
