@@ -44,7 +44,8 @@ class KeySpaceIT {
         records.set("old", "value", TTL);
         assertThat(parent.network(register).err()).contains("has records in this network");
         records.del("old");
-        records.set(GatewayLeftovers.PREFIX.concat(Bytes.utf8("old")), Bytes.empty(), TTL);
+        Bytes note = GatewayLeftovers.PREFIX.concat(Bytes.utf8("old"));
+        records.set(GatewayLeftovers.PREFIX.concat(note), Bytes.utf8("copied"), TTL);
 
         parent.stop(3);
         keySpace.stop(1);
