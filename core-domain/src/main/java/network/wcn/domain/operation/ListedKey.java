@@ -3,6 +3,7 @@ package network.wcn.domain.operation;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.record.MapTtl;
 
 /**
  * A key in the answer to {@link Operation.ListKeys}.
@@ -24,14 +25,19 @@ public record ListedKey(Bytes key, boolean isMap, long evidence) {
 
   /** Returns the read that checks whether this key exists. */
   public Operation.Read check(Namespace namespace) {
-    return isMap
-        ? new Operation.HScan(namespace, key, 1, Optional.empty())
+    if (isMap) {
+      return new Operation.HScan(namespace, key, 1, Optional.empty());
+    }
+    // Nodes take a GetExp of a TTL note for the request of an outdated gateway, and refuse it.
+    return MapTtl.mapOfNote(key).isPresent()
+        ? new Operation.Get(namespace, key)
         : new Operation.GetExp(namespace, key);
   }
 
   /** Returns whether the answer to {@link #check} shows that the key exists. */
   public static boolean lives(Answer checked) {
     return (checked instanceof Answer.Expires(var expiration) && expiration.isPresent())
+        || (checked instanceof Answer.Found(var record) && record.isPresent())
         || (checked instanceof Answer.Page(MapPage page) && !page.entries().isEmpty());
   }
 }

@@ -2,14 +2,20 @@ package network.wcn.domain.replication.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.ListedKey;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import org.junit.jupiter.api.Test;
@@ -30,6 +36,16 @@ class FormatSwitchTest {
     assertThat(FormatSwitch.refusalOf(update(true), BEFORE).orElseThrow().isInvalid()).isFalse();
     assertThat(FormatSwitch.refusalOf(update(true), AFTER)).isEmpty();
     assertThat(FormatSwitch.refusalOf(update(false), AFTER)).isEmpty();
+  }
+
+  @Test
+  void aListingCanCheckANoteOnWhichReplicasDisagree() {
+    ListedKey note = new ListedKey(LegacyTtl.noteOf(MAP).key(), false, ListedKey.UNSURE);
+    StoredRecord stored = StoredRecord.value(Bytes.empty(), Expiration.NEVER, new RecordVersion(1));
+
+    assertThat(FormatSwitch.refusalOf(note.check(MAP.namespace()), AFTER)).isEmpty();
+    assertThat(ListedKey.lives(new Answer.Found(LiveRecord.of(stored, 0)))).isTrue();
+    assertThat(ListedKey.lives(new Answer.Found(Optional.empty()))).isFalse();
   }
 
   @Test
