@@ -10,9 +10,11 @@ import java.util.function.Function;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -54,21 +56,34 @@ public final class StorageTally {
     }
 
     /**
-     * Returns the entry as it counts. The fields and the header of a deleted or expired map do not,
-     * although they stay until they are purged.
+     * Returns the entry as it counts: the fields and the header of a map end with the map, although
+     * they stay until they are purged.
      */
-    public static Entry of(
-        RecordKey key, StoredRecord record, Function<MapKey, MapState> maps, long nowUnixSeconds) {
+    public static Entry of(RecordKey key, StoredRecord record, Function<MapKey, MapState> maps) {
       if (MapHeader.mapOf(key).isPresent()) {
-        MapHeader header = MapState.of(Optional.of(record)).at(nowUnixSeconds * 1_000).header();
+        MapHeader header = MapHeader.of(Optional.of(record));
         boolean isInUse = header.isSet() || header.expiration().isExplicit();
-        return of(key, isInUse ? record : StoredRecord.tombstone(record.header().version()));
+        return of(key, record).endingAt(isInUse ? header.expiration() : new Expiration(0));
       }
-      return key instanceof RecordKey.Field field
-              && record.isLive(nowUnixSeconds)
-              && !key.namespace().equals(Namespace.OF_BALLOTS)
-          ? of(key, maps.apply(field.map()).at(nowUnixSeconds * 1_000).header().appliedTo(record))
-          : of(key, record);
+      if (!(key instanceof RecordKey.Field field)
+          || record.header().kind() != PayloadKind.VALUE
+          || key.namespace().equals(Namespace.OF_BALLOTS)) {
+        return of(key, record);
+      }
+      MapState map = maps.apply(field.map());
+      Entry entry = of(key, map.header().appliedTo(record));
+      return map.ttl()
+          .map(ttl ->
+              entry.endingAt(
+                  ttl.effective(entry.header.payloadVersion(), entry.header.expiration())))
+          .orElse(entry);
+    }
+
+    private Entry endingAt(Expiration end) {
+      return new Entry(
+          key,
+          new RecordHeader(header.kind(), header.payloadVersion(), end, header.version()),
+          sizeBytes);
     }
   }
 

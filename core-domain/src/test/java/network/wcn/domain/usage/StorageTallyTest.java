@@ -68,20 +68,18 @@ class StorageTallyTest {
   @Test
   void anExpiredMapDoesNotCountWhileItAwaitsItsPurge() {
     MapKey map = new MapKey(namespace(0), KEY);
-    Expiration ttl = new Expiration(NOW + 5);
-    MapState state =
-        new MapState(
-            new MapHeader(false, ttl),
-            Optional.of(new HeaderTtl(ttl, VERSION, false)),
-            MapState.Purge.DONE);
     tally.advanceThrough(LAST);
 
-    for (long now : List.of(NOW, NOW + 5)) {
-      tally.add(
-          StorageTally.Entry.of(MapHeader.keyOf(map), state.toRecord(VERSION), _ -> state, now));
+    for (Expiration ttl : List.of(new Expiration(NOW + 5), new Expiration(NOW))) {
+      MapState state =
+          new MapState(
+              new MapHeader(false, ttl),
+              Optional.of(new HeaderTtl(ttl, VERSION, false)),
+              MapState.Purge.DONE);
+      tally.add(StorageTally.Entry.of(MapHeader.keyOf(map), state.toRecord(VERSION), _ -> state));
       tally.add(
           StorageTally.Entry.of(
-              map.field(KEY), StoredRecord.value(KEY, Expiration.NEVER, VERSION), _ -> state, now));
+              map.field(KEY), StoredRecord.value(KEY, Expiration.NEVER, VERSION), _ -> state));
 
       assertEquals(2, tally.report(NOW).of(namespace(0)).records());
     }

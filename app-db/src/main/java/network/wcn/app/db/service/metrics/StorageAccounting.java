@@ -128,9 +128,7 @@ public final class StorageAccounting implements AutoCloseable {
         .flatMap(key ->
             store
                 .read(key)
-                .map(record ->
-                    StorageTally.Entry.of(
-                        key, record, map -> MapState.read(store, map), clock.unixSeconds()))
+                .map(record -> StorageTally.Entry.of(key, record, map -> MapState.read(store, map)))
                 .stream())
         .toList();
   }
@@ -220,7 +218,6 @@ public final class StorageAccounting implements AutoCloseable {
     } finally {
       snapshotLock.unlock();
     }
-    long now = clock.unixSeconds();
     // The fields of a map come one after the other.
     Map<MapKey, MapState> currentMap = new HashMap<>();
     Function<MapKey, MapState> maps =
@@ -231,7 +228,7 @@ public final class StorageAccounting implements AutoCloseable {
           return currentMap.computeIfAbsent(map, _ -> MapState.read(store, map));
         };
     cursor.forEach(found -> {
-      StorageTally.Entry entry = StorageTally.Entry.of(found.key(), found.record(), maps, now);
+      StorageTally.Entry entry = StorageTally.Entry.of(found.key(), found.record(), maps);
       synchronized (this) {
         tally.add(entry);
       }
