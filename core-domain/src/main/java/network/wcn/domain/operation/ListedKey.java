@@ -3,7 +3,6 @@ package network.wcn.domain.operation;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.record.MapTtl;
 
 /**
  * A key in the answer to {@link Operation.ListKeys}.
@@ -25,19 +24,14 @@ public record ListedKey(Bytes key, boolean isMap, long evidence) {
 
   /** Returns the read that checks whether this key exists. */
   public Operation.Read check(Namespace namespace) {
-    if (isMap) {
-      return new Operation.HScan(namespace, key, 1, Optional.empty());
-    }
-    // Nodes take a GetExp of a TTL note for the request of an outdated gateway, and refuse it.
-    return MapTtl.mapOfNote(key).isPresent()
-        ? new Operation.Get(namespace, key)
+    return isMap
+        ? new Operation.HScan(namespace, key, 1, Optional.empty())
         : new Operation.GetExp(namespace, key);
   }
 
   /** Returns whether the answer to {@link #check} shows that the key exists. */
   public static boolean lives(Answer checked) {
     return (checked instanceof Answer.Expires(var expiration) && expiration.isPresent())
-        || (checked instanceof Answer.Found(var record) && record.isPresent())
         || (checked instanceof Answer.Page(MapPage page) && !page.entries().isEmpty());
   }
 }

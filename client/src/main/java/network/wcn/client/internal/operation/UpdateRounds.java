@@ -116,9 +116,10 @@ public final class UpdateRounds {
     Optional<LiveRecord> read = ((Answer.Found) answers.getFirst()).record();
     Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
     guesses.remember(key, exact);
-    boolean hasMap = answers.getLast() instanceof Answer.Page page && ListedKey.lives(page);
     return store(
-        CombinedUpdate.of(steps, exact, hasMap), CombinedUpdate.unchangedSince(read), this::nextId);
+        CombinedUpdate.of(steps, exact, ListedKey.lives(answers.getLast())),
+        CombinedUpdate.unchangedSince(read),
+        this::nextId);
   }
 
   private RequestId nextId() {

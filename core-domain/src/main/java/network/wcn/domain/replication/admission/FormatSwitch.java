@@ -1,6 +1,8 @@
 package network.wcn.domain.replication.admission;
 
 import java.util.Optional;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
@@ -46,6 +48,14 @@ public final class FormatSwitch {
     return usesTtlNote(operation) && releases.hasHeaderTtls()
         ? Optional.of(Refusal.Kind.TTL_NOTES_RETIRED.refusal())
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether a listing may have this key. A client checks an unsure key with a read, and its
+   * listing would fail if that were refused. This leaves out only TTL notes.
+   */
+  public static boolean mayList(ListedKey key, Namespace namespace, NetworkReleases releases) {
+    return key.isSure() || refusalOf(key.check(namespace), releases).isEmpty();
   }
 
   /**

@@ -17,9 +17,11 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.listing.KeyPages;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -40,6 +42,7 @@ final class ListCoordination extends Coordination {
 
   private final Operation.ListKeys list;
   private final Keyspace primary;
+  private final NetworkReleases releases;
 
   /** The keyspace to which shards move, once operations need a joint quorum. */
   private final Optional<Keyspace> target;
@@ -54,6 +57,7 @@ final class ListCoordination extends Coordination {
   ListCoordination(Operation.ListKeys list, CoordinationContext context, ClusterView view) {
     super(context);
     this.list = list;
+    this.releases = view.releases();
     this.primary = view.primary();
     this.target =
         view.migration()
@@ -152,6 +156,7 @@ final class ListCoordination extends Coordination {
         byName.putIfAbsent(key.unsure(), key.unsure());
       }
     });
+    byName.values().removeIf(key -> !FormatSwitch.mayList(key, list.namespace(), releases));
     int endShard = pages.values().stream().mapToInt(Answer.Keys::endShard).min().orElseThrow();
     return KeyPages.firstPage(list, byName.values(), endShard);
   }

@@ -2,20 +2,15 @@ package network.wcn.domain.replication.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.ListedKey;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import org.junit.jupiter.api.Test;
@@ -39,16 +34,6 @@ class FormatSwitchTest {
   }
 
   @Test
-  void aListingCanCheckANoteOnWhichReplicasDisagree() {
-    ListedKey note = new ListedKey(LegacyTtl.noteOf(MAP).key(), false, ListedKey.UNSURE);
-    StoredRecord stored = StoredRecord.value(Bytes.empty(), Expiration.NEVER, new RecordVersion(1));
-
-    assertThat(FormatSwitch.refusalOf(note.check(MAP.namespace()), AFTER)).isEmpty();
-    assertThat(ListedKey.lives(new Answer.Found(LiveRecord.of(stored, 0)))).isTrue();
-    assertThat(ListedKey.lives(new Answer.Found(Optional.empty()))).isFalse();
-  }
-
-  @Test
   void notesCanBeConvertedButNotUsedAfterFinalizing() {
     Operation use = new Operation.GetExp(LegacyTtl.noteOf(MAP));
 
@@ -57,5 +42,15 @@ class FormatSwitchTest {
         .contains(Refusal.Kind.TTL_NOTES_RETIRED.refusal());
     assertThat(LegacyTtl.readOf(MAP).parts())
         .allMatch(part -> FormatSwitch.refusalOf(part, AFTER).isEmpty());
+  }
+
+  @Test
+  void aListingLeavesOutANoteThatItsClientCouldNotCheck() {
+    ListedKey note = new ListedKey(LegacyTtl.noteOf(MAP).key(), false, ListedKey.UNSURE);
+    ListedKey other = new ListedKey(MAP.key(), false, ListedKey.UNSURE);
+
+    assertThat(FormatSwitch.mayList(note, MAP.namespace(), BEFORE)).isTrue();
+    assertThat(FormatSwitch.mayList(note, MAP.namespace(), AFTER)).isFalse();
+    assertThat(FormatSwitch.mayList(other, MAP.namespace(), AFTER)).isTrue();
   }
 }
