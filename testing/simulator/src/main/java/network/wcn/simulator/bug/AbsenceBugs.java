@@ -10,25 +10,25 @@ final class AbsenceBugs {
       List.of(
           bug(
               "tombstonesArePurgedByTheClock",
-              10,
+              1,
               "RepairHistory",
               "peer.isLegacy ? LegacyGc.NO_LIMIT : allowed",
               "LegacyGc.NO_LIMIT"),
           bug(
               "onlyAntiEntropyRepairsMissedWrites",
-              2,
+              3,
               "RepairSession",
               "case MERGE -> missed.add(new RepairReply.Row(key, record));",
               "case MERGE -> {}"),
           bug(
               "nobodyIsEverGivenUp",
-              5,
+              2,
               "RepairHistory",
               "return missedRounds > MAX_MISSED_ROUNDS;",
               "return false;"),
           bug(
               "rebuildsTrustReplicasThatWereGivenUp",
-              5,
+              37,
               "ShardCopy",
               "OldValues.isOld(header.version(), voter.getValue())",
               "false"));

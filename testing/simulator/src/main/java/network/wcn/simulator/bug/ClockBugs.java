@@ -41,7 +41,7 @@ final class ClockBugs {
           bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""),
           bug(
               "aSecondClockCorrectionSuppressesWrites",
-              11,
+              28,
               "Overwrite",
               "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
               "true"));

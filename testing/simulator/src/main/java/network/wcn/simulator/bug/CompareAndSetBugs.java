@@ -11,7 +11,7 @@ final class CompareAndSetBugs {
           bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(ballot)", "? false"),
           bug(
               "oneBallotIsPromisedTwice",
-              19,
+              0,
               "Acceptor",
               "!ballot.isAfter(promised)",
               "promised.isAfter(ballot)"),
@@ -30,7 +30,7 @@ final class CompareAndSetBugs {
               "true"),
           bug(
               "differingRecordsAreNotRead",
-              4,
+              15,
               "CompareAndSetCoordination",
               ".count() == 1",
               ".count() >= 1"),
@@ -40,7 +40,7 @@ final class CompareAndSetBugs {
               "DecisionLog",
               "!expected.isNone() && currentVersion.isAfter(expected)",
               "true"),
-          bug("anOldWriteStaysInTheLog", 86, "DecisionLog", ".withoutOldWrite(now)", ""),
+          bug("anOldWriteStaysInTheLog", 5, "DecisionLog", ".withoutOldWrite(now)", ""),
           bug(
               "oneReplicaMakesAKeySure",
               2,
@@ -49,7 +49,7 @@ final class CompareAndSetBugs {
               "byName.put(key.unsure(), key);"),
           bug(
               "aListingHearsAMinority",
-              14,
+              15,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"),

@@ -24,33 +24,33 @@ final class KeyBugs {
           bug("aRetriedUpdateIsDecidedAgain", 0, "KeyDecision", "earlier.isPresent()", "false"),
           bug(
               "anUpdateIgnoresAnOpenCompareAndSet",
-              19,
+              24,
               "KeyCoordination",
               "!LogStatus.areSettled(statuses)",
               "false"),
           bug(
               "aCompareAndSetIgnoresAnOpenUpdate",
-              3,
+              24,
               "CompareAndSetCoordination",
               "LogStatus.areSettled(keyLogStatuses)",
               "true"),
-          bug("differingViewsAreNotRead", 1, "KeyViewMerge", "distinct.size() == 1", "true"),
+          bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              0,
+              3,
               "KeyWrites",
               "Math.max(currentMicros, recordFloor.micros())",
               "currentMicros"),
           bug(
                   "aReadOvertakesALocalUpdate",
-                  257,
+                  428,
                   "SimulatedDatabase",
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")
               .in(SimulationSettings.DEFAULT.withOperators(1)),
           bug(
                   "aLegacyTtlIsIgnored",
-                  2,
+                  4,
                   "NoteConversion",
                   "witness.isPresent() ? notes.ofMap()",
                   "false ? notes.ofMap()")
@@ -69,25 +69,25 @@ final class KeyBugs {
               "List.of(covers)"),
           bug(
               "aDeleteIgnoresTheVersionsOfPlainWrites",
-              0,
+              3,
               "FieldScanner",
               "new RecordVersion(scanned.highestMicros()),",
               "RecordVersion.NONE,"),
           bug(
                   "aCopiedTtlIsTakenForAFieldsOwn",
-                  0,
+                  17,
                   "FieldFilter",
                   "!ofField.isExact() || isCopy(ofField)",
                   "!ofField.isExact()")
               .under(Hazard.FORMAT_1_HEADERS),
           bug(
                   "aLateGatewayGoesOnUsingNotes",
-                  0,
+                  4,
                   "FormatSwitch",
                   "usesTtlNote(operation) && releases.hasHeaderTtls()",
                   "false")
               .under(Hazard.LATE_GATEWAYS),
-          bug("aRangeWriteIsNeverSwept", 49, "MapSweep", "!sweep.version.isNone()", "false")
+          bug("aRangeWriteIsNeverSwept", 1, "MapSweep", "!sweep.version.isNone()", "false")
               .under(Hazard.RANGE_WRITES));
 
   private KeyBugs() {}

@@ -10,25 +10,25 @@ final class MixedBugs {
       List.of(
           bug(
               "aJoinerThatCopiedFromTheReferenceClaimsToKnowAllDeletes",
-              367,
+              59,
               "ReferenceOrigin",
               "change.kind() == ShardChange.Kind.FROM_REFERENCE",
               "false"),
           bug(
               "aRepairCopiesAValueWhoseTombstoneStayedWithTheReference",
-              355,
+              23,
               "DatabaseGc",
               "if (origin.isRecent(wallSeconds)) {",
               "if (false) {"),
           bug(
               "compareAndSetIgnoresRepliesWithoutTombstones",
-              212,
+              27,
               "ReferenceReplies",
               "promises.containsKey(replica) || found.record().stream().allMatch(this::isInPromises)",
               "false"),
           bug(
               "aReplicaThatCannotBeComparedReportsHavingCaughtUp",
-              98,
+              6,
               "CatchUp",
               "neighbours.haveQuorum(status::hasFetchedFrom)",
               "true"));

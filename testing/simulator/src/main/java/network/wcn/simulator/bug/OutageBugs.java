@@ -10,25 +10,25 @@ final class OutageBugs {
       List.of(
           bug(
               "incompleteDatabasesCountAsEmpty",
-              21,
+              10,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),
           bug(
               "silentReplicasAreNotAwaited",
-              13,
+              11,
               "TransferTask",
               "&& unread().isEmpty()",
               "&& isStuck()"),
           bug(
               "aRebuildThatWaitsCopiesNothing",
-              9,
+              11,
               "TransferTask",
               "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)",
               "transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos) || countSources(slot -> sources.apply(slot).isUnavailable()) > 0"),
           bug(
               "aReleaseIsAdvisedTooEarly",
-              9,
+              11,
               "TransferSchedule",
               "awaited.addAll(task.unread());",
               "awaited.addAll(task.transfer.others());"),
@@ -40,13 +40,13 @@ final class OutageBugs {
               "return others != null"),
           bug(
               "daysWithoutPowerAgeAValue",
-              10,
+              26,
               "GcClock",
               "Math.abs(offset) <= TOLERANCE_SECONDS",
               "offset >= -TOLERANCE_SECONDS"),
           bug(
               "pausedReplicasHideTheirTombstones",
-              10,
+              208,
               "ReplicaState",
               "if (!header.isRemembered(gcHorizonSeconds)) {",
               "if (!header.isRemembered(nowUnixSeconds)) {"));

@@ -276,7 +276,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "ofTwoValuesOfOneVersionTheFirstStays",
-                  9,
+                  0,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0 ? this : other",
                   "this")
@@ -311,7 +311,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesArePurgedAfterAnHour",
-                  0,
+                  10,
                   "GcCutoff",
                   "Retention.Verdict verdict =",
                   "if (header.kind() != PayloadKind.VALUE && header.version().unixSeconds() + 3_600 < expirySeconds)"
@@ -333,28 +333,28 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "oldValuesAreRemovedWhereTwoLackThem",
-                  7,
+                  14,
                   "ReplicaState",
                   "lacking.size() >= majority",
                   "lacking.size() >= majority - 1")
               .in(MANY_RECORDS),
           bug(
                   "undecidedOldValuesAreAnswered",
-                  86,
+                  14,
                   "ReplicaState",
                   "mayLack < majority ?",
                   "mayLack <= replicas.size() ?")
               .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
-                  1,
+                  7,
                   "MajorityQuorum",
                   "return size / 2 + 1;",
                   "return size / 2;")
               .in(FEW_RECORDS),
           bug(
                   "replicasThatLagCountAsHolders",
-                  2,
+                  6,
                   "MergedRecordRead",
                   "if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {",
                   "if (state != null) {")
@@ -368,7 +368,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  2,
+                  5,
                   "ReplicaMessages",
                   "withHeader(plain, header)",
                   "plain")
@@ -382,7 +382,7 @@ public final class SeededBugs {
               .in(LOSSY),
           bug(
                   "aWriteNeedsOneReplica",
-                  2,
+                  1,
                   "WriteCoordination",
                   "hasQuorum &= votes.hasMajority();",
                   "hasQuorum &= votes.written > 0;")
@@ -403,7 +403,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aRefusedWriteCountsAsWritten",
-                  2,
+                  0,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply instanceof ReplicaReply.Answered) {")
@@ -415,7 +415,7 @@ public final class SeededBugs {
                   "current = view.primaryReplicas(shard);",
                   "current = view.migratingReplicas(shard).orElse(view.primaryReplicas(shard));")
               .in(MIGRATIONS),
-          bug("readsNeedNoNewReplicas", 13, "JointQuorum", " && newSet.isReachedBy(some)", "")
+          bug("readsNeedNoNewReplicas", 1, "JointQuorum", " && newSet.isReachedBy(some)", "")
               .in(MIGRATIONS),
           bug(
                   "writesMissTheNewReplicas",
@@ -459,7 +459,7 @@ public final class SeededBugs {
               "if (header != null) {"),
           bug(
               "twoEqualPagesAnswerAScan",
-              3,
+              2,
               "DigestComparison",
               "if (quorum.isReachedBy(senders(candidate.digest()))) {",
               "if (senders(candidate.digest()).size() >= 2) {"),
@@ -484,7 +484,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  83,
+                  59,
                   "ReferenceDeletions",
                   "return !state.exact() && state.record().isEmpty();",
                   "return false;")
@@ -503,20 +503,20 @@ public final class SeededBugs {
               "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              2,
+              8,
               "ReplicaPages",
               "bound == null ? fields : fields.headMap(bound, true)",
               "fields"),
           bug("aMergedPageIsTooLong", 0, "MergedFields", "count == maxCount || ", ""),
           bug(
               "comparedReplicasAreNotRepaired",
-              10,
+              20,
               "ShardComparison",
               "if (isCovered && ",
               "if (!isCovered && "),
           bug(
               "comparedReplicasHideTombstones",
-              10,
+              20,
               "ShardPage",
               "!record.header().isRemembered(now)",
               "!record.isLive(now)"),
@@ -541,21 +541,21 @@ public final class SeededBugs {
           bug("clientsAreAnsweredTwice", 0, "ClientCall", "settled = true;", ""),
           bug(
                   "joinersKeepOldData",
-                  246,
+                  14,
                   "OperatorShards",
                   "!isHeld(shard) && (view",
                   "!isHeld(shard) && isHeld(shard) && (view")
               .in(REGAINED_SHARDS),
           bug(
                   "copyingBeginsTooEarly",
-                  33,
+                  142,
                   "KeyspaceSchedule",
                   "return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());",
                   "return 0;")
               .in(FEW_CLIENTS),
           bug(
               "nodesTrustTheirClock",
-              16,
+              50,
               "PeerClocks",
               "> TOLERANCE_SECONDS;",
               "> Long.MAX_VALUE;"),
@@ -568,21 +568,21 @@ public final class SeededBugs {
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  284,
+                  694,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
               .in(PLACED),
           bug(
                   "joinersWithoutALeaverCopyNothing",
-                  26,
+                  102,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "leavers.size()")
               .in(PLACED),
           bug(
                   "copiesTakeOldValuesWithoutAVote",
-                  318,
+                  340,
                   "ShardCopy",
                   "minHolders > 0 && !isVerified",
                   "minHolders > 5 && !isVerified")
@@ -610,7 +610,7 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "forwardedCallsReachAnotherReplica",
-                  1,
+                  0,
                   "NodeRights",
                   "? view.slotOf(replica)",
                   "? view.ownSlot(peer, Optional.empty())")
@@ -619,14 +619,14 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  174,
+                  50,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  23,
+                  1,
                   "OwnershipCheck",
                   "network.equals(owner.network()) && ",
                   "")
@@ -647,21 +647,21 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  4,
+                  22,
                   "HeartbeatWitness",
                   "memory.add(own, List.of(agreed.heartbeat()), agreed.atMillis())",
                   "{}")
               .in(MISTAKES),
           bug(
                   "witnessesLoseHeartbeatsInAnOutage",
-                  14,
+                  0,
                   "HeartbeatWitness",
                   "memory.addAll(answer.witnessed(), nowMillis);",
                   "")
               .in(MISTAKES),
           bug(
                   "laterNodesVoteWithASnapshot",
-                  14,
+                  110,
                   "HeartbeatWitness",
                   "nowMillis), mayBeOutdated)",
                   "nowMillis), false)")
@@ -689,14 +689,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "aStaleProviderDropsShards",
-                  21,
+                  15,
                   "ViewConfirmation",
                   "evidence.confirms(own.view().contract(), own.slot())",
                   "true")
               .in(UNIFORM),
           bug(
               "shardsAreDroppedOnTheLatestBlock",
-              44,
+              26,
               "ViewConfirmation",
               "own.mayDrop(evidence.safe())",
               "true"),

@@ -50,13 +50,13 @@ final class VerifiedBugs {
               "replicas.isQuorum(listedUntil.keySet())"),
           bug(
               "theNewReplicasHaveNoSay",
-              14,
+              3,
               "ReplicaTally",
               "operation, nowUnixNanos);",
               "operation, nowUnixNanos).primary();"),
           bug(
               "aJoinerBelievesOneSource",
-              12,
+              116,
               "ShardTransfer",
               "purpose, majority() - 1,",
               "purpose, 0,"),
@@ -94,7 +94,7 @@ final class VerifiedBugs {
               "false"),
           bug(
               "twoVotesTellTheView",
-              3,
+              0,
               "ViewVote",
               "Math.max(MIN_VOTES, voters / 2 + 1)",
               "MIN_VOTES"),
@@ -106,13 +106,13 @@ final class VerifiedBugs {
               "true"),
           bug(
               "pagesHaveNoSizeLimit",
-              20,
+              3,
               "ReadResult",
               "pageBytes > PageLimits.DEFAULT.maxBytes()",
               "false"),
           bug(
               "noWriteBackTimer",
-              2,
+              9,
               "VerifiedCoordination",
               "replicas.emit(new CoordinatorEffect.WakeAfter(0, WRITE_BACK_DELAY));",
               ""));
