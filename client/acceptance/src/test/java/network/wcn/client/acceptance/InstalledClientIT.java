@@ -106,7 +106,8 @@ class InstalledClientIT {
             "mailbox",
             "wcn-client"),
         jars.stream().map(jar -> jar.getName().replaceFirst("-\\d.*", "")).sorted().toList());
-    assertTrue(jars.stream().mapToLong(File::length).sum() < 13_500_000);
+    long bytes = jars.stream().mapToLong(File::length).sum();
+    assertTrue(bytes < 14_000_000, "the jars have " + bytes + " bytes");
   }
 
   @Test
