@@ -130,6 +130,11 @@ public final class CombinedSimulation {
       checkStatus();
     }
     recover();
+    // The tombstones are gone by now, so only the rebuild can free the backup's deleted values.
+    if (!world.conditions.runsCommands() && faults.restoreOntoSmallDisk(liveBytes())) {
+      enlargeDisksThatAreTooSmall();
+      awaitNoProblem(Guarantee.REDUNDANCY_RETURNS, this::findUnreadyReplica);
+    }
     return commands.finish(workload.report());
   }
 
@@ -242,18 +247,7 @@ public final class CombinedSimulation {
    * free their space by themselves.
    */
   private void enlargeDisksThatAreTooSmall() {
-    long liveBytes =
-        workload.records().stream()
-            .mapToLong(record -> SimulatedStore.sizeOf(record.key, record.maxValueBytes()))
-            .sum();
-    // The log of a compare-and-set repeats its value, and under a wrong clock it expires late.
-    liveBytes +=
-        world.operators.stream()
-            .flatMap(each ->
-                each.database.export(key -> key.namespace().equals(Namespace.OF_BALLOTS)).stream())
-            .distinct()
-            .mapToLong(log -> SimulatedStore.sizeOf(log.key(), log.record().payload().size()))
-            .sum();
+    long liveBytes = liveBytes();
     for (int slot = 0; slot < world.operators.size(); slot++) {
       SimulatedDisk disk = world.operator(slot).database.disk;
       if (faults.hasOlderServers()
@@ -263,6 +257,21 @@ public final class CombinedSimulation {
         faults.makeRoom(slot);
       }
     }
+  }
+
+  private long liveBytes() {
+    long recordBytes =
+        workload.records().stream()
+            .mapToLong(record -> SimulatedStore.sizeOf(record.key, record.maxValueBytes()))
+            .sum();
+    // The log of a compare-and-set repeats its value, and under a wrong clock it expires late.
+    return recordBytes
+        + world.operators.stream()
+            .flatMap(each ->
+                each.database.export(key -> key.namespace().equals(Namespace.OF_BALLOTS)).stream())
+            .distinct()
+            .mapToLong(log -> SimulatedStore.sizeOf(log.key(), log.record().payload().size()))
+            .sum();
   }
 
   private void awaitNoProblem(Guarantee guarantee, Supplier<Optional<String>> problem) {

@@ -16,7 +16,7 @@ final class CombinedBugs {
               "result.startSeconds()"),
           bug(
               "aRebuildOnAFullDiskEndsBeforeItFreesSpace",
-              595,
+              90,
               "SimulatedMigrations",
               "hasStoredAll &= node.database().load(records);",
               "if (!node.database().load(records)) { driver.copyPostponed(effect); return; }"),

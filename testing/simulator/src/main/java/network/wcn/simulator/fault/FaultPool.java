@@ -304,6 +304,21 @@ public final class FaultPool {
     world.operator(slot).nodes.forEach(SimulatedNode::checkDatabase);
   }
 
+  /**
+   * Restores a member's backup onto a disk that only just has room for {@code liveBytes}. Returns
+   * false, and does nothing, in a run without restores.
+   */
+  public boolean restoreOntoSmallDisk(long liveBytes) {
+    if (!kinds.contains(Kind.RESTORE) || backups.isEmpty()) {
+      return false;
+    }
+    List<Integer> members = world.chain.keyspacesInUse().getFirst().members();
+    int slot = members.get(random.nextInt(members.size()));
+    loseData(Kind.RESTORE, slot);
+    database(slot).disk.leaveRoomFor(liveBytes);
+    return true;
+  }
+
   /** Removes records. Older copies of files either cause that loss, or may hide it. */
   private void corrupt(SimulatedDatabase database, SimulatedDirectory older) {
     List<FileDamage> damages = List.of(FileDamage.values());

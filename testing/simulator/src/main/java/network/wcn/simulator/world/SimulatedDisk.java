@@ -55,6 +55,12 @@ public final class SimulatedDisk {
     otherFileBytes = CAPACITY_BYTES - recordBytes.getAsLong() - freeBytes;
   }
 
+  /** Lets other files take all space but what records of this size need. */
+  public void leaveRoomFor(long sizeBytes) {
+    pinnedLevel = Optional.empty();
+    otherFileBytes = CAPACITY_BYTES - sizeBytes - RESERVE_BYTES;
+  }
+
   /** Keeps the disk at {@code level}, so that freeing records does not help. */
   public void keepAt(Level level) {
     pinnedLevel = Optional.of(level);
