@@ -36,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ValkeyComparisonIT {
   private static final int SEEDS = 20;
   private static final int COMMANDS = 2000;
+  private static final int COMMANDS_ON_RUNNING_SERVER = 1_000_000;
   private static final int PROGRAMS = 5000;
   private static final int RECORDED_COMMANDS = 400;
 
@@ -132,6 +133,28 @@ class ValkeyComparisonIT {
           new RandomCommands(firstSeed).drawWithFieldTtls(10 * COMMANDS),
           network.redis,
           InstantSource.system());
+    }
+  }
+
+  /**
+   * Compares a million commands with the server whose gateway listens on {@code
+   * -Dwcn.gateway.port}. Its keys are deleted.
+   */
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.gateway.port", matches = "\\d+")
+  @Timeout(4 * 3_600)
+  void theyDoSoOnARunningServer() throws IOException {
+    for (int done = 0; done < COMMANDS_ON_RUNNING_SERVER; done += COMMANDS) {
+      long seed = firstSeed + done / COMMANDS;
+      try (RespClient client = new RespClient(Integer.getInteger("wcn.gateway.port"))) {
+        assertEquals("+OK", client.call("FLUSHDB"));
+        compare(
+            seed,
+            new RandomCommands(seed).drawWithFieldTtls(COMMANDS),
+            client,
+            InstantSource.system());
+      }
+      System.out.println(done + COMMANDS + " commands compared");
     }
   }
 
