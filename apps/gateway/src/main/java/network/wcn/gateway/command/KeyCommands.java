@@ -11,11 +11,11 @@ import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
-import network.wcn.gateway.store.Cell;
 import network.wcn.gateway.store.ExpiryCondition;
 import network.wcn.gateway.store.Key;
 import network.wcn.gateway.store.KeyType;
 import network.wcn.gateway.store.Store;
+import network.wcn.gateway.store.StoredCell;
 import network.wcn.gateway.store.StoredHash;
 import network.wcn.gateway.store.TimeForm;
 import network.wcn.gateway.store.Value;
@@ -91,9 +91,11 @@ final class KeyCommands {
     if (string.isEmpty() && hash.isEmpty()) {
       throw noSuchKey();
     }
-    Cell target = store.string(to);
+    StoredCell target = store.storedString(to);
     boolean _ = target.existsForUpdate();
-    string.ifPresentOrElse(target::set, target::delete);
+    // Not target.set, which would delete a value that has expired only by this gateway's clock.
+    string.ifPresentOrElse(
+        value -> target.record().set(value.bytes(), value.expiration()), target::delete);
     store.storedHash(to).delete();
     hash.ifPresent(fields -> fields.copyTo(store.storedHash(to)));
     delete(store, from);

@@ -132,4 +132,18 @@ class TwoGatewaysTest {
         .contains("TRYAGAIN")
         .doesNotContain("may still");
   }
+
+  @Test
+  void aGatewayWhoseClockIsAheadRenamesAStringThatExpiresSoon() {
+    Store fast =
+        new Store(
+            otherClient.privateNamespace(key),
+            () -> network.now().plusSeconds(60),
+            new Store.Options(Duration.ofDays(1), false, true, false));
+    var _ = run(one, "SET old v EX 30");
+
+    assertEquals(Reply.OK, run(fast, "RENAME old new"));
+
+    assertEquals(Reply.of(Bytes.utf8("v")), run(one, "GET new"));
+  }
 }
