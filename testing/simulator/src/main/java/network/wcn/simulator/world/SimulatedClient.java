@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import network.wcn.domain.client.AttemptFailure;
@@ -162,12 +163,18 @@ public final class SimulatedClient {
       long sentNanos = world.nowNanos();
       Consumer<StorageResponse> answer =
           response -> world.send(node.slot, Links.CLIENTS, () -> answered(attempt, response));
+      AtomicBoolean hasArrived = new AtomicBoolean();
       world.network.call(
           Links.CLIENTS,
           node.slot,
-          () ->
+          () -> {
+            // QUIC delivers a request once. A second copy could take effect after the first was
+            // refused.
+            if (!hasArrived.getAndSet(true) || !operation.isConditional()) {
               node.admission()
-                  .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, answer));
+                  .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, answer);
+            }
+          });
       watchForCrash(attempt, node, sentNanos);
     }
 
