@@ -80,7 +80,7 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
         Purge.PENDING);
   }
 
-  /** Returns the version that a new value has to exceed, or an older header would apply to it. */
+  /** Returns the highest version of a value to which this state applies. */
   public RecordVersion versionFloor() {
     return ttl.map(HeaderTtl::covers).orElseGet(header::rangeVersion);
   }

@@ -286,9 +286,11 @@ final class KeyCoordination extends Proposer {
                 selection.key(), log, view, viewUnixMillis - Retention.LEEWAY_SECONDS * 1_000);
     Optional<FieldFilter> filter = step.filter();
     // Another update may have added fields since the scan, but none that a purge would select.
+    // A compare-and-set leaves no trace in this log, so a delete has to scan under each ballot.
     Optional<ScannedFields> found =
         scan.filter(done -> task instanceof Purge || done.hasSeenAllOf(log))
             .map(Scan::found)
+            .filter(fields -> !fields.filter().selectsAll())
             .filter(fields -> filter.equals(Optional.of(fields.filter())));
     if (filter.isEmpty() || found.isPresent()) {
       propose(log, step.decide(found), promises);

@@ -55,7 +55,12 @@ final class KeyWrites {
 
   private final Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
   private MapState map;
+
+  /**
+   * New values of fields must exceed this version, or a delete or range write would apply to them.
+   */
   private RecordVersion floor;
+
   private boolean writesHeader;
 
   /**
@@ -72,7 +77,7 @@ final class KeyWrites {
     this.nowUnixMillis = nowUnixMillis;
     this.before = MapState.of(view.header()).at(nowUnixMillis);
     this.map = before;
-    this.floor = before.versionFloor();
+    this.floor = before.header().rangeVersion();
   }
 
   /** Stores a header of format 1. */
@@ -132,10 +137,14 @@ final class KeyWrites {
 
   /** Changes the map's TTL, or removes it, given all fields whose stored expirations do not fit. */
   void expire(KeyChange.HeaderEdit edit, ScannedFields found) {
+    // The header of a set has to outlive the members that prepareExpire has extended.
+    Expiration ofHeader =
+        edit.isSet() && edit.expiration().isDefault()
+            ? withMargin(edit.expiration())
+            : edit.expiration();
     map =
         new MapState(
-            new MapHeader(
-                edit.isSet(), edit.expiration(), map.header().clearedAt(), Optional.empty()),
+            new MapHeader(edit.isSet(), ofHeader, map.header().clearedAt(), Optional.empty()),
             ttlOf(edit.expiration(), above(found.highest())),
             purgeInFormat2());
     extend(found, unused -> edit.expiration().isExplicit() ? Expiration.NEVER : edit.expiration());
@@ -150,11 +159,7 @@ final class KeyWrites {
     KeyChange.HeaderEdit edit = change.header().orElseThrow();
     Expiration current = edit.replacedExpiration().orElseThrow();
     MapHeader old = map.header();
-    Expiration later =
-        Expiration.ofDefault(
-            Math.min(
-                edit.expiration().unixSeconds() + RETRY_MARGIN_SECONDS,
-                Expiration.NEVER.unixSeconds()));
+    Expiration later = withMargin(edit.expiration());
     if (current.isExplicit()) {
       boolean hasCopies = map.ttl().map(HeaderTtl::hasCopies).orElse(true);
       map =
@@ -164,15 +169,7 @@ final class KeyWrites {
               purgeInFormat2());
     } else if (old.isSet() && old.expiration().compareTo(edit.expiration()) < 0) {
       // The header of a set has to outlive its members, also those that a retry extends.
-      map =
-          new MapState(
-              withExpiration(
-                  Expiration.ofDefault(
-                      Math.min(
-                          later.unixSeconds() + RETRY_MARGIN_SECONDS,
-                          Expiration.NEVER.unixSeconds()))),
-              map.ttl(),
-              map.purge());
+      map = new MapState(withExpiration(withMargin(later)), map.ttl(), map.purge());
     }
     extend(
         found,
@@ -185,6 +182,11 @@ final class KeyWrites {
               : Collections.max(List.of(stored, later.withDetail(stored.detail())));
         });
     markOwnTtls(change);
+  }
+
+  private static Expiration withMargin(Expiration expiration) {
+    return Expiration.ofDefault(
+        Math.min(expiration.unixSeconds() + RETRY_MARGIN_SECONDS, Expiration.NEVER.unixSeconds()));
   }
 
   private MapHeader withExpiration(Expiration expiration) {
@@ -212,7 +214,7 @@ final class KeyWrites {
   }
 
   /** Replaces fields that the header hides by tombstones. */
-  void purge(ScannedFields found) {
+  void purge(ScannedFields found, boolean isLast) {
     forEach(
         found,
         (field, stored) -> {
@@ -222,7 +224,7 @@ final class KeyWrites {
             writes.put(field, tombstoneFor(stored));
           }
         });
-    if (!found.hasMoreNames()) {
+    if (isLast) {
       map = new MapState(map.header(), map.ttl(), MapState.Purge.DONE);
     }
   }
@@ -345,7 +347,8 @@ final class KeyWrites {
   }
 
   private RecordVersion above(RecordVersion version) {
-    return DecisionLog.nextVersion(Math.max(version.micros(), floor.micros()), requested);
+    return DecisionLog.nextVersion(
+        Math.max(version.micros(), before.versionFloor().micros()), requested);
   }
 
   private RecordVersion versionAfter(Optional<StoredRecord> current, RecordVersion recordFloor) {

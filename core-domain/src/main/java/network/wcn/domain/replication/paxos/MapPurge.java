@@ -8,8 +8,10 @@ import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FutureVersions;
 
 /**
  * Frees the space of a map that was deleted or has expired, by an atomic update that replaces
@@ -32,7 +34,10 @@ public record MapPurge(MapKey key, KeyLog log, KeyView view, long nowUnixMillis)
                 nowUnixMillis / 1_000));
   }
 
-  /** {@inheritDoc} The answer is a conflict if the map has nothing to purge. */
+  /**
+   * {@inheritDoc} The answer is a conflict if the map has nothing to purge, or has to be purged
+   * again later.
+   */
   @Override
   public Proposal decide(Optional<ScannedFields> found) {
     if (found.isEmpty()) {
@@ -41,11 +46,23 @@ public record MapPurge(MapKey key, KeyLog log, KeyView view, long nowUnixMillis)
     RecordVersion now = new RecordVersion(nowUnixMillis * 1_000);
     KeyWrites writes =
         new KeyWrites(found.get().addedTo(KeySelection.of(key)), view, now, nowUnixMillis);
-    writes.purge(found.get());
+    boolean isLast =
+        !found.get().hasMoreNames() && !mayHideLaterWrites(found.get().filter().deletedUpTo());
+    writes.purge(found.get(), isLast);
     return new Proposal(
         log.withWrites(writes.toRecords(), now),
         found.get().hasMoreNames()
             ? Optional.empty()
-            : Optional.of(StorageResponse.of(Answer.Done.INSTANCE)));
+            : Optional.of(
+                StorageResponse.of(isLast ? Answer.Done.INSTANCE : Answer.Decided.CONFLICT)));
+  }
+
+  /**
+   * Returns whether a plain write may still arrive and lose to the delete. It would appear once the
+   * header is gone. A write that loses to a version far ahead is repeated above it instead.
+   */
+  private boolean mayHideLaterWrites(RecordVersion clearedAt) {
+    return clearedAt.micros() >= nowUnixMillis * 1_000
+        && !FutureVersions.isFarAhead(clearedAt, nowUnixMillis / 1_000 + Retention.LEEWAY_SECONDS);
   }
 }

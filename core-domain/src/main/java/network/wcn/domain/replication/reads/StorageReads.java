@@ -101,17 +101,32 @@ public record StorageReads(
         || !(response instanceof StorageResponse.Succeeded(var answer, var metadata))) {
       return response;
     }
+    Optional<StoredRecord> latest =
+        map.ttl().isEmpty() || hasExpired ? header : rereadHeader(read, map).or(() -> header);
     if (metadata.isEmpty()) {
       return StorageResponse.of(
-          map.ttl()
+          MapState.of(latest)
+              .ttl()
               .map(ttl -> FieldAnswers.under(ttl, hasExpired, valueVersionOf(read), answer))
               .orElse(answer));
     }
-    var underHeader = new ReplicaMetadata.UnderMapHeader(metadata.get(), header.get());
+    var underHeader = new ReplicaMetadata.UnderMapHeader(metadata.get(), latest.orElseThrow());
     return new StorageResponse.Succeeded(
         answer,
         Optional.of(
             hasExpired ? new ReplicaMetadata.UnderExpiredMapHeader(underHeader) : underHeader));
+  }
+
+  /**
+   * Returns the current header if it still has a TTL, and hides the same fields. An update may have
+   * written a field since the first read, and only its header says that this field expires.
+   */
+  private Optional<StoredRecord> rereadHeader(Operation.Read read, MapState first) {
+    Optional<StoredRecord> header =
+        records.read(MapHeader.keyOf(new MapKey(read.namespace(), read.key())));
+    MapState map = MapState.of(header);
+    return header.filter(unused ->
+        map.ttl().isPresent() && map.header().rangeVersion().equals(first.header().rangeVersion()));
   }
 
   private RecordVersion valueVersionOf(Operation.Read read) {

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -368,5 +371,75 @@ class HeaderTtlTest {
     replicas.now += 200;
 
     assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aDeleteIncludesACompareAndSetThatHasOutbidIt() {
+    hash.fill(size, Expiration.NEVER);
+    replicas.now += 1_000;
+    before(
+        ReplicaRequest.AcceptKey.class,
+        () -> {
+          replicas.now += 1;
+          var put =
+              new Operation.Set(
+                  ReplicatedMap.field("f1"), Bytes.empty(), Expiration.NEVER, hash.clientTime());
+          var unchanged = new Condition(hash.hget("f1").orElseThrow().version(), Optional.empty());
+          var decided =
+              (Answer.Decided) hash.answerOf(new Operation.Conditional(put, unchanged, 7));
+          assertThat(decided.outcome()).isEqualTo(Answer.Decided.Outcome.APPLIED);
+        });
+
+    hash.update(MapDraft::delete);
+
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void aFastWriterOfOneFieldCostsNoPlainWriteToAnother() {
+    hash.fill(size, Expiration.NEVER);
+    hsetAMinuteAhead("f0");
+    hash.update(map -> map.expire(hash.in(100)));
+    hash.update(map -> map.field("f1").set(Bytes.utf8("atomic"), Expiration.NEVER));
+    replicas.now += 10;
+
+    hash.hset("f1", Expiration.NEVER);
+
+    assertThat(hash.hget("f1").orElseThrow().value().toUtf8()).isEqualTo("plain");
+  }
+
+  private void hsetAMinuteAhead(String name) {
+    hash.clientAheadMillis = 60_000;
+    hash.hset(name, Expiration.NEVER);
+    hash.clientAheadMillis = 0;
+  }
+
+  @Test
+  void aPlainWriteThatHasLostToADeleteDoesNotAppearLater() {
+    hash.fill(size, Expiration.NEVER);
+    hsetAMinuteAhead("f0");
+    hash.update(MapDraft::delete);
+    hash.purge();
+    hash.hset("new", Expiration.NEVER);
+    long visible = hash.hcard();
+
+    replicas.now += 300;
+    hash.purge();
+    replicas.now += 2 * DAY;
+    hash.compact();
+
+    assertThat(hash.hcard()).isEqualTo(visible);
+    assertThat(replicas.stores.getFirst()).doesNotContainKey(MapHeader.keyOf(ReplicatedMap.KEY));
+  }
+
+  @Test
+  void aSetThatGoesBackToTheDefaultTtlNeverBecomesAHash() {
+    hash.update(map -> map.addMember(Bytes.utf8("a"), Expiration.NEVER));
+    fillAndExpireIn(100);
+    hash.update(map -> map.expire(Expiration.ofDefault(replicas.now + DAY)));
+
+    replicas.now += DAY + 60;
+
+    assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
   }
 }

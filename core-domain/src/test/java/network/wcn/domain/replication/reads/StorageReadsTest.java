@@ -25,7 +25,10 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.HeaderTtl;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
@@ -69,7 +72,7 @@ class StorageReadsTest {
   private ReferenceOrigin origin = ReferenceOrigin.NONE;
   private LongSupplier forgottenBy = () -> NOW;
 
-  private final class Records implements RecordReader {
+  private class Records implements RecordReader {
     @Override
     public Optional<StoredRecord> read(RecordKey key) {
       return Optional.ofNullable(fields.get(((RecordKey.Field) key).field()));
@@ -332,5 +335,30 @@ class StorageReadsTest {
   @CsvSource({"0,1,1", "1,0,1", "1,1,0"})
   void everyLimitIsAtLeastOne(int entries, int bytes, int counted) {
     assertThrows(IllegalArgumentException.class, () -> new PageLimits(entries, bytes, counted));
+  }
+
+  @Test
+  void aFieldThatAnUpdateWritesDuringTheReadHasTheTtlOfItsMap() {
+    Expiration ofMap = new Expiration(NOW + 60);
+    RecordReader racing =
+        new Records() {
+          private RecordVersion covers = secondsAgo(9);
+
+          @Override
+          public Optional<StoredRecord> read(RecordKey key) {
+            if (key.equals(GET.recordKey())) {
+              covers = secondsAgo(1);
+              return Optional.of(StoredRecord.value(VALUE, Expiration.NEVER, covers));
+            }
+            var ttl = Optional.of(new HeaderTtl(ofMap, covers, /* hasCopies= */ false));
+            var header = new MapHeader(/* isSet= */ false, ofMap);
+            return Optional.of(new MapState(header, ttl, MapState.Purge.DONE).toRecord(covers));
+          }
+        };
+
+    assertEquals(
+        StorageResponse.of(new Answer.Expires(Optional.of(ofMap))),
+        new StorageReads(racing, limits, () -> missing, () -> false)
+            .answerAt(GET_EXP, Optional.empty(), NOW * 1_000));
   }
 }

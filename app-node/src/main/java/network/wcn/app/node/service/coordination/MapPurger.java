@@ -151,7 +151,7 @@ public final class MapPurger implements AutoCloseable {
         .startPurge(map)
         .thenCompose(response -> {
           if (response.equals(StorageResponse.of(Answer.Decided.CONFLICT))) {
-            // Our database has missed a later header, which replaces the entry.
+            // Our database may have missed a later header, which replaces the entry.
             return coordinator.startRepair(new Operation.Get(MapHeader.keyOf(map)));
           }
           (response instanceof StorageResponse.Succeeded ? purged : failed).increment();
