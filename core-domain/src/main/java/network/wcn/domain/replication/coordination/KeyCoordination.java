@@ -15,6 +15,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
@@ -53,9 +54,17 @@ import network.wcn.domain.replication.paxos.ScannedFields;
  *       other update was chosen during these reads, so an atomic read needs it too.
  * </ol>
  *
+ * <p>A scan takes longer than a whole ballot of a small update, so steady writers would outbid it
+ * every time. A step that keeps losing after a scan therefore first logs a {@link Turn}.
+ *
  * @see "docs/internals/atomic-keys.md#updates"
  */
 final class KeyCoordination extends Proposer {
+  /** Without competitors, a step needs at most this many ballots. */
+  private static final int SLOW_BALLOTS_WITHOUT_TURN = 3;
+
+  private static final int FIRST_HOLD_MILLIS = 250;
+
   private sealed interface Task {}
 
   private record Update(Operation.UpdateKey request, boolean hasHeaderTtls) implements Task {}
@@ -84,6 +93,15 @@ final class KeyCoordination extends Proposer {
 
   /** The last ballot with which this coordinator has committed an update. */
   private RecordVersion committedBallot = RecordVersion.NONE;
+
+  /** Whether the task has needed a scan, or pages of a map with many deleted fields. */
+  private boolean isSlow;
+
+  /** The ballots of a slow task since its last step or claim. */
+  private int slowBallots;
+
+  /** The turn that this coordinator has claimed last. Each claim is twice as long. */
+  private Optional<Turn> ownTurn = Optional.empty();
 
   private KeyCoordination(
       Task task,
@@ -173,7 +191,24 @@ final class KeyCoordination extends Proposer {
 
   @Override
   ReplicaRequest prepareRequest() {
-    return new ReplicaRequest.PrepareKey(selection, ballot(), detail(), viewUnixMillis);
+    slowBallots += isSlow ? 1 : 0;
+    return new ReplicaRequest.PrepareKey(preparedSelection(), ballot(), detail(), viewUnixMillis);
+  }
+
+  private boolean needsTurn() {
+    return slowBallots > SLOW_BALLOTS_WITHOUT_TURN;
+  }
+
+  /** A claim has to be quick. It probes because a full disk promises only for a key that exists. */
+  private KeySelection preparedSelection() {
+    return needsTurn()
+        ? new KeySelection(
+            selection.key(),
+            List.of(),
+            /* hasValues= */ false,
+            /* leadingCount= */ 0,
+            /* probes= */ true)
+        : selection;
   }
 
   @Override
@@ -209,7 +244,8 @@ final class KeyCoordination extends Proposer {
         votes.details().stream()
             .filter(KeyPromise.class::isInstance)
             .map(KeyPromise.class::cast)
-            .filter(promise -> promise.recordLogs().size() == 1 + selection.fields().size())
+            .filter(
+                promise -> promise.recordLogs().size() == 1 + preparedSelection().fields().size())
             .toList();
     Optional<KeyLog> latestLog = logIn(votes.highestAccepted());
     if (latestLog.isEmpty() || promises.size() < votes.granted().size()) {
@@ -227,9 +263,32 @@ final class KeyCoordination extends Proposer {
             committedBallot = ballot();
             prepareAgain();
           });
+    } else if (needsTurn()) {
+      claimTurn(latestLog.get(), votes);
     } else {
-      settleRecordLogs(latestLog.get(), votes, promises);
+      settleRecordLogs(withoutOwnTurn(latestLog.get()), votes, promises);
     }
+  }
+
+  private void claimTurn(KeyLog log, BallotRound promises) {
+    Turn turn =
+        new Turn(
+            update()
+                .map(request -> request.turn().since())
+                .orElse(new RecordVersion(viewUnixMillis * 1_000)),
+            ownTurn.map(last -> 2 * last.holdMillis()).orElse(FIRST_HOLD_MILLIS));
+    ownTurn = Optional.of(turn);
+    acceptAndCommit(
+        log.withoutWrites().withTurn(turn.claim(log.turn())),
+        promises.granted().keySet(),
+        () -> {
+          slowBallots = 0;
+          prepareAgain();
+        });
+  }
+
+  private KeyLog withoutOwnTurn(KeyLog log) {
+    return ownTurn.isPresent() && log.turn().equals(ownTurn) ? log.withTurn(Optional.empty()) : log;
   }
 
   /** Returns whether a quorum is known to have stored the writes of the latest log. */
@@ -264,6 +323,8 @@ final class KeyCoordination extends Proposer {
     Map<Integer, Optional<KeyView>> views = new LinkedHashMap<>();
     Iterator<KeyPromise> promiseIterator = promises.iterator();
     votes.granted().keySet().forEach(replica -> views.put(replica, promiseIterator.next().view()));
+    isSlow |=
+        views.values().stream().flatMap(Optional::stream).anyMatch(view -> !view.covers(selection));
     List<Long> clocks = promises.stream().map(KeyPromise::clockUnixMillis).toList();
     long now = ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
     KeyViewMerge merge =
@@ -296,6 +357,7 @@ final class KeyCoordination extends Proposer {
       propose(log, step.decide(found), promises);
       return;
     }
+    isSlow = true;
     FieldScanRound round = new FieldScanRound(calls, selection.key(), filter.get());
     examine(
         (call, reply) -> {
@@ -341,6 +403,7 @@ final class KeyCoordination extends Proposer {
     }
     committedBallot = ballot();
     scan = Optional.empty();
+    slowBallots = 0;
     selection = ownSelection;
     prepareAgain();
   }

@@ -165,6 +165,10 @@ public record KeyLog(
     return new KeyLog(Map.of(), writtenAt, latest, outcomes, horizon, turn);
   }
 
+  public KeyLog withTurn(Optional<Turn> next) {
+    return new KeyLog(writes, writtenAt, latest, outcomes, horizon, next);
+  }
+
   /**
    * Returns whether a replica holds all, some or none of the writes. A write that a later one has
    * replaced counts as held.
