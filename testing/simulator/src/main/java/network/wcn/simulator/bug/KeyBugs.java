@@ -37,10 +37,10 @@ final class KeyBugs {
           bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              3,
+              1,
               "KeyWrites",
               "Math.max(currentMicros, recordFloor.micros())",
-              "currentMicros"),
+              "recordFloor.isNone() ? currentMicros : 0"),
           bug(
                   "aReadOvertakesALocalUpdate",
                   428,
