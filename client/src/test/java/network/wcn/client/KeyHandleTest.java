@@ -16,6 +16,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.wire.identity.SecretKey;
@@ -222,5 +223,35 @@ class KeyHandleTest {
 
     assertThat(assertThrows(CompletionException.class, started::join))
         .hasCauseInstanceOf(OperationException.class);
+  }
+
+  @Test
+  void aDraftStopsGrowingAtTheLimitsOfAStep() {
+    AtomicInteger count = new AtomicInteger();
+    Bytes large = Bytes.wrap(new byte[1 << 20]);
+    assertThrows(
+        KeyTooLargeException.class,
+        () ->
+            records
+                .key("k")
+                .update(draft -> {
+                  for (count.set(0); count.get() < 20; count.incrementAndGet()) {
+                    draft.map().field("f" + count).set(large, DAY);
+                  }
+                  return true;
+                }));
+    assertEquals(7, count.get());
+
+    assertThrows(
+        KeyTooLargeException.class,
+        () ->
+            records
+                .key("k")
+                .read(draft -> {
+                  count.set(0);
+                  return IntStream.range(0, 5_000)
+                      .anyMatch(_ -> draft.map().field("f" + count.incrementAndGet()).exists());
+                }));
+    assertEquals(2_049, count.get());
   }
 }

@@ -21,7 +21,10 @@ public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> 
     outcomes = List.copyOf(outcomes);
   }
 
-  /** Runs as many of {@code functions} as fit, and at least one. */
+  /**
+   * Runs as many of {@code functions} as fit, and at least one. The functions after one that misses
+   * a field run too, so that one read can fetch the fields of all.
+   */
   public static DraftRun of(
       Supplier<KeyDraft> drafts, List<? extends Consumer<KeyDraft>> functions) {
     KeyDraft draft = drafts.get();
@@ -36,7 +39,15 @@ public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> 
         undo.run();
       }
       if (draft.missing().isPresent()) {
-        return new DraftRun(draft, List.of(), draft.missing());
+        int missedFields = draft.missing().get().fields().size();
+        if (missedFields == 0 || missedFields > draft.limits.stepFields()) {
+          break;
+        }
+        continue;
+      }
+      if (!outcomes.isEmpty() && failure.orElse(null) instanceof KeyTooLargeException) {
+        // Without the changes of the earlier functions, it may fit.
+        return of(drafts, functions.subList(0, outcomes.size()));
       }
       try {
         draft.checkSize();
@@ -47,7 +58,7 @@ public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> 
       }
       outcomes.add(new Outcome(failure));
     }
-    return new DraftRun(draft, outcomes, Optional.empty());
+    return new DraftRun(draft, draft.missing().isPresent() ? List.of() : outcomes, draft.missing());
   }
 
   /** Returns whether the expiry of fields may be what made this run's update conflict. */

@@ -29,14 +29,21 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * @see "docs/internals/atomic-keys.md"
  */
 public final class KeyDraft {
+  /** An estimate of the objects that record the use and the edit of one field. */
+  private static final int FIELD_HEAP_BYTES = 256;
+
   final ReadSet reads;
   final ValueCodec codec;
   final DraftLimits limits;
+
+  /** The last {@link StepTime} that was used on this draft, or 0. */
+  long lastStepUnixMicros;
 
   private final Duration maxTtl;
   private final MapDraft map;
   private final Map<Bytes, KeyChange.Edit> fieldEdits = new LinkedHashMap<>();
   private Optional<KeyChange.Edit> singleEdit = Optional.empty();
+  private long fieldValueBytes;
 
   /**
    * An update to send.
@@ -122,9 +129,18 @@ public final class KeyDraft {
 
   void edit(RecordKey key, KeyChange.Edit edit) {
     switch (key) {
-      case RecordKey.Field field -> fieldEdits.put(field.field(), edit);
+      case RecordKey.Field field -> {
+        Optional<KeyChange.Edit> replaced =
+            Optional.ofNullable(fieldEdits.put(field.field(), edit));
+        fieldValueBytes += valueBytes(Optional.of(edit)) - valueBytes(replaced);
+      }
       case RecordKey.Single unused -> singleEdit = Optional.of(edit);
     }
+    checkSize();
+  }
+
+  private static long valueBytes(Optional<KeyChange.Edit> edit) {
+    return edit.orElse(null) instanceof KeyChange.Put put ? put.value().size() : 0;
   }
 
   Map<Bytes, KeyChange.Edit> fieldEdits() {
@@ -133,6 +149,7 @@ public final class KeyDraft {
 
   void dropFieldEdits() {
     fieldEdits.clear();
+    fieldValueBytes = 0;
   }
 
   /**
@@ -152,11 +169,13 @@ public final class KeyDraft {
   public Runnable savepoint() {
     Map<Bytes, KeyChange.Edit> savedFields = new LinkedHashMap<>(fieldEdits);
     Optional<KeyChange.Edit> savedSingle = singleEdit;
+    long savedBytes = fieldValueBytes;
     Runnable restoreMap = map.savepoint();
     return () -> {
       fieldEdits.clear();
       fieldEdits.putAll(savedFields);
       singleEdit = savedSingle;
+      fieldValueBytes = savedBytes;
       restoreMap.run();
     };
   }
@@ -166,7 +185,7 @@ public final class KeyDraft {
   }
 
   /**
-   * Checks that the update fits into one request.
+   * Checks that the update fits into one request. The draft does so itself whenever it grows.
    *
    * @throws KeyTooLargeException if it does not
    */
@@ -174,13 +193,18 @@ public final class KeyDraft {
     if (reads.usedFieldCount() > KeySelection.MAX_NAMED_FIELDS) {
       throw KeyTooLargeException.ofFields();
     }
-    long valueBytes = singleEdit.orElse(null) instanceof KeyChange.Put put ? put.value().size() : 0;
-    for (KeyChange.Edit edit : fieldEdits.values()) {
-      valueBytes += edit instanceof KeyChange.Put put ? put.value().size() : 0;
-    }
-    if (reads.sizeBytes() + valueBytes > RequestLimits.MAX_COMPARE_AND_SET_BYTES) {
+    if (sizeBytes() > RequestLimits.MAX_COMPARE_AND_SET_BYTES) {
       throw KeyTooLargeException.ofBytes();
     }
+  }
+
+  private long sizeBytes() {
+    return reads.sizeBytes() + fieldValueBytes + valueBytes(singleEdit);
+  }
+
+  /** Returns an estimate of the memory that this draft holds in addition to the loaded key. */
+  public long heapBytes() {
+    return sizeBytes() + (long) reads.usedFieldCount() * FIELD_HEAP_BYTES;
   }
 
   /** Returns the update that stores this draft's changes. */

@@ -119,7 +119,9 @@ public final class MapDraft {
 
   /** Returns a stored field after this draft's range writes. */
   Optional<LiveRecord> stored(Bytes name) {
-    return underRangeWrites(reads.field(name));
+    Optional<LiveRecord> loaded = reads.field(name);
+    draft.checkSize();
+    return underRangeWrites(loaded);
   }
 
   Optional<LiveRecord> underRangeWrites(Optional<LiveRecord> loaded) {

@@ -25,6 +25,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
 
 /**
  * Serves a draft's reads of the stored key, and records them. The update's condition covers exactly
@@ -70,6 +71,14 @@ final class ReadSet {
 
   long unixMillis() {
     return snapshot.unixMillis();
+  }
+
+  /** Returns all loaded records. The condition does not cover them. */
+  Map<RecordKey, Optional<LiveRecord>> peekAll() {
+    Map<RecordKey, Optional<LiveRecord>> all = new HashMap<>();
+    all.put(loaded.selection().single(), single());
+    loadedFields.forEach((name, record) -> all.put(key().field(name), record));
+    return all;
   }
 
   MapHeader header() {
@@ -125,7 +134,7 @@ final class ReadSet {
     }
   }
 
-  private boolean isWholeMapKnown() {
+  boolean isWholeMapKnown() {
     return snapshot.isWholeMap() && (!loaded.selection().probes() || snapshot.leading().isEmpty());
   }
 

@@ -13,17 +13,27 @@ import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
+import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 
 /** Runs the reads that a {@link KeyLoad} asks for. Blocks. */
 final class KeyLoader {
+  /** Enough reads for any map that fits into one step. The deadline applies to further ones. */
+  private static final int USUAL_READS = 6;
+
   private final NamespaceOperations operations;
   private final MapKey key;
   private final KeyLoad load;
+  private final Ticker ticker;
+  private final Deadline deadline;
+  private int readCount;
 
-  KeyLoader(NamespaceOperations operations, MapKey key, KeyLoad load) {
+  KeyLoader(NamespaceOperations operations, UpdateQueues queues, MapKey key, KeyLoad load) {
     this.operations = operations;
     this.key = key;
     this.load = load;
+    this.ticker = queues.ticker();
+    this.deadline = queues.newDeadline();
   }
 
   /**
@@ -53,6 +63,13 @@ final class KeyLoader {
   }
 
   private LoadEffect read(Supplier<CompletableFuture<LoadedKey>> send) {
+    if (++readCount > USUAL_READS && deadline.hasPassed(ticker)) {
+      throw Failures.of(
+          OperationException.Kind.TIMEOUT,
+          "the step still needed more fields after "
+              + (readCount - 1)
+              + " reads; nothing was changed");
+    }
     long sentUnixMillis = operations.clock().unixMillis();
     LoadedKey answer;
     try {

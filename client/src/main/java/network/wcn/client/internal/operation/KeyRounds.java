@@ -115,7 +115,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
 
   private UpdateEffect load(NamespaceOperations operations, KeyLoad load) {
     try {
-      return updater.onLoaded(new KeyLoader(operations, key, load).runFrom(load.start()));
+      return updater.onLoaded(new KeyLoader(operations, queues, key, load).runFrom(load.start()));
     } catch (KeyTooLargeException e) {
       return updater.onTooLarge(e, queues.ticker().nanos());
     }

@@ -218,7 +218,7 @@ public final class NamespaceOperations {
     CombinedSteps steps = combine(List.of(step));
     KeyLoad load = new KeyLoad(mapKey, steps, wanted, updates().keyGuesses());
     LoadEffect first = SharedReads.canShare(wanted) ? load.startShared() : load.start();
-    return new KeyLoader(this, mapKey, load).runFrom(first).run();
+    return new KeyLoader(this, updates(), mapKey, load).runFrom(first).run();
   }
 
   SharedReads sharedReads() {

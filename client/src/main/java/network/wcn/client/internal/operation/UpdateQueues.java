@@ -18,6 +18,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
 /**
@@ -37,6 +38,7 @@ public final class UpdateQueues {
   private final AtomicLong sequence = new AtomicLong();
   private final DraftLimits limits;
   private final Ticker ticker;
+  private final Duration timeout;
 
   /** Creates the queues of a real client. */
   public UpdateQueues(int maxWaiting, Duration timeout, Ticker ticker) {
@@ -72,6 +74,7 @@ public final class UpdateQueues {
     this.clientId = random.nextLong();
     this.limits = limits;
     this.ticker = ticker;
+    this.timeout = timeout;
   }
 
   RecordGuesses recordGuesses() {
@@ -84,6 +87,10 @@ public final class UpdateQueues {
 
   Ticker ticker() {
     return ticker;
+  }
+
+  Deadline newDeadline() {
+    return Deadline.after(ticker, timeout);
   }
 
   UnknownOutcomes unknown() {

@@ -1,0 +1,78 @@
+package network.wcn.domain.client.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.StepTime;
+import network.wcn.domain.draft.ValueCodec;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.TimeToLive;
+import org.junit.jupiter.api.Test;
+
+class StepTimeTest {
+  private final LongSupplier clock = new AtomicLong()::incrementAndGet;
+  private final StepTime time = new StepTime();
+
+  /** Returns a draft in which the first fields have these values. */
+  private static KeyDraft draftOf(boolean isWholeMap, int... values) {
+    List<MapEntry> fields =
+        IntStream.range(0, values.length)
+            .mapToObj(
+                i -> new MapEntry(Examples.name(i), Examples.holding(Examples.name(values[i]))))
+            .toList();
+    return new KeyDraft(
+        Examples.read(Wanted.SMALL_MAP, Optional.empty(), fields, isWholeMap),
+        ValueCodec.PLAIN,
+        TimeToLive.MAX);
+  }
+
+  private long timeOnPart(int... values) {
+    return time.on(draftOf(/* isWholeMap= */ false, values), clock);
+  }
+
+  @Test
+  void theFirstRunOnAKeyReplacesAProvisionalTime() {
+    assertEquals(1, time.withoutKey(clock));
+    assertTrue(time.isProvisional());
+    assertEquals(2, timeOnPart());
+    assertEquals(2, time.withoutKey(clock));
+  }
+
+  @Test
+  void aStepKeepsItsTimeWhileItReadsMoreUntilAValueChanges() {
+    assertThat(List.of(timeOnPart(7), timeOnPart(7, 8), timeOnPart(), timeOnPart(7, 9)))
+        .containsExactly(1L, 1L, 1L, 2L);
+  }
+
+  @Test
+  void anUnseenFieldIsAChangeIfTheWholeMapWasSeenOrAfterAWait() {
+    assertEquals(1, time.on(draftOf(/* isWholeMap= */ true), clock));
+    assertEquals(2, timeOnPart(7));
+    time.afterWait();
+    assertEquals(2, timeOnPart(7));
+    assertEquals(3, timeOnPart(7, 8));
+  }
+
+  @Test
+  void aStepThatIsAlwaysOvertakenKeepsItsTimeInTheEnd() {
+    assertThat(IntStream.range(0, 100).mapToLong(this::timeOnPart).distinct())
+        .hasSize(StepTime.MAX_TIMES);
+  }
+
+  @Test
+  void aStepFollowsAnEarlierOneOnItsDraft() {
+    assertEquals(1, timeOnPart());
+    KeyDraft shared = draftOf(/* isWholeMap= */ false);
+    assertEquals(50, new StepTime().on(shared, () -> 50));
+
+    assertEquals(51, time.on(shared, clock));
+  }
+}
