@@ -23,12 +23,6 @@ final class CommandRunner {
   private final int maxPermits;
   private final Semaphore permits;
 
-  /**
-   * Separate from {@code permits}, because a script can run for seconds and must not block plain
-   * commands.
-   */
-  private final Semaphore scriptPermits;
-
   private final LargeKeys largeKeys = new LargeKeys();
 
   /** A command of more than {@code maxRunningBytes} runs when no other large one does. */
@@ -37,7 +31,6 @@ final class CommandRunner {
 
     this.maxPermits = Math.toIntExact(maxRunningBytes / BYTES_PER_PERMIT);
     this.permits = new Semaphore(maxPermits, true);
-    this.scriptPermits = new Semaphore(maxPermits, true);
   }
 
   /**
@@ -54,9 +47,12 @@ final class CommandRunner {
       Executor loop,
       Consumer<Action.Work> run) {
     if (work.scripts().isPresent()) {
-      int needed = permitsFor(work.keys(), requestBytes);
-      Runnable attempt = () -> runWith(scriptPermits, needed, () -> run.accept(work));
-      workers.execute(() -> work.scripts().get().execute(memory::beforeLongWait, attempt));
+      // A script can run for seconds, so it is limited by its lane and takes none of these permits.
+      long expectedBytes = expectedBytes(work.keys(), requestBytes);
+      workers.execute(() ->
+          work.scripts()
+              .get()
+              .execute(expectedBytes, memory::beforeLongWait, () -> run.accept(work)));
       return;
     }
     Optional<SingleCall> single =
@@ -71,12 +67,15 @@ final class CommandRunner {
   /** Runs a command on a worker. */
   void execute(List<Bytes> keys, long requestBytes, Runnable command) {
     int needed = permitsFor(keys, requestBytes);
-    workers.execute(() -> runWith(permits, needed, command));
+    workers.execute(() -> runWith(needed, command));
   }
 
   private int permitsFor(List<Bytes> keys, long requestBytes) {
-    long expectedBytes = Math.max(requestBytes, largeKeys.expectedBytes(keys));
-    return (int) Math.min(expectedBytes / BYTES_PER_PERMIT, maxPermits);
+    return (int) Math.min(expectedBytes(keys, requestBytes) / BYTES_PER_PERMIT, maxPermits);
+  }
+
+  private long expectedBytes(List<Bytes> keys, long requestBytes) {
+    return Math.max(requestBytes, largeKeys.expectedBytes(keys));
   }
 
   /** Records the combined size of a finished command's request and reply. */
@@ -84,7 +83,7 @@ final class CommandRunner {
     largeKeys.record(keys, sizeBytes);
   }
 
-  private static void runWith(Semaphore permits, int needed, Runnable command) {
+  private void runWith(int needed, Runnable command) {
     if (needed == 0) {
       // On a fair semaphore, even acquiring zero permits would queue.
       command.run();

@@ -16,14 +16,18 @@ import network.wcn.domain.Bytes;
  * caller's wait therefore does not depend on how many requests others have queued. Thread-safe.
  */
 final class FairSemaphore {
+  private final int total;
   private final int maxPerUser;
+
+  /** A request for {@code count} permits, which are granted together. */
+  private record Request(int count, CompletableFuture<Caller> permit) {}
 
   /**
    * The waiting requests, by user and then by connection. In both maps, the first entry is served
    * next.
    */
   @GuardedBy("this")
-  private final SequencedMap<Bytes, SequencedMap<Long, Queue<CompletableFuture<Caller>>>> waiting =
+  private final SequencedMap<Bytes, SequencedMap<Long, Queue<Request>>> waiting =
       new LinkedHashMap<>();
 
   @GuardedBy("this")
@@ -36,6 +40,7 @@ final class FairSemaphore {
   private int waitingCount;
 
   FairSemaphore(int count, int maxPerUser) {
+    this.total = count;
     this.free = count;
     this.maxPerUser = maxPerUser;
   }
@@ -44,14 +49,18 @@ final class FairSemaphore {
    * Returns a future that completes when the caller has a permit. The caller must later {@link
    * #release} the permit.
    */
-  synchronized CompletableFuture<Caller> request(Caller caller) {
+  CompletableFuture<Caller> request(Caller caller) {
+    return request(caller, 1);
+  }
+
+  synchronized CompletableFuture<Caller> request(Caller caller, int count) {
     CompletableFuture<Caller> permit = new CompletableFuture<>();
     waiting
         .computeIfAbsent(caller.user(), _ -> new LinkedHashMap<>())
         .computeIfAbsent(caller.connection(), _ -> new ArrayDeque<>())
-        .add(permit);
+        .add(new Request(count, permit));
     waitingCount++;
-    grantNext();
+    grantAll();
     return permit;
   }
 
@@ -63,14 +72,13 @@ final class FairSemaphore {
   }
 
   /** Cancels a request for a permit. Returns false if the permit has already been granted. */
-  @SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity.
   private synchronized boolean withdraw(Caller caller, CompletableFuture<Caller> permit) {
     if (permit.isDone()) {
       return false;
     }
     var connections = Objects.requireNonNull(waiting.get(caller.user()));
     var queue = Objects.requireNonNull(connections.get(caller.connection()));
-    queue.remove(permit);
+    queue.remove(new Request(1, permit));
     waitingCount--;
     if (queue.isEmpty()) {
       connections.remove(caller.connection());
@@ -85,12 +93,20 @@ final class FairSemaphore {
     Caller _ = request(caller).join();
   }
 
-  synchronized void release(Caller caller) {
-    free++;
+  void release(Caller caller) {
+    release(caller, 1);
+  }
+
+  synchronized void release(Caller caller, int count) {
+    free += count;
     heldByUser.compute(caller.user(), (_, held) -> held == null || held == 1 ? null : held - 1);
     // Callers that began to wait while this permit was held go first.
     moveToBack(caller);
-    grantNext();
+    grantAll();
+  }
+
+  synchronized boolean isIdle() {
+    return free == total && waitingCount == 0;
   }
 
   synchronized int waitingCount() {
@@ -103,20 +119,32 @@ final class FairSemaphore {
   }
 
   @GuardedBy("this")
-  private void grantNext() {
+  private void grantAll() {
+    while (tryGrantNext()) {
+      // A large release can admit several small requests.
+    }
+  }
+
+  /** A large request is not overtaken while it waits for enough permits. */
+  @GuardedBy("this")
+  private boolean tryGrantNext() {
     for (var userEntry : waiting.entrySet()) {
       if (hasPermitFor(userEntry.getKey())) {
         var connectionEntry = userEntry.getValue().firstEntry();
         Caller caller = new Caller(userEntry.getKey(), connectionEntry.getKey());
-        CompletableFuture<Caller> permit = connectionEntry.getValue().remove();
+        if (connectionEntry.getValue().element().count > free) {
+          return false;
+        }
+        Request next = connectionEntry.getValue().remove();
         waitingCount--;
-        free--;
+        free -= next.count;
         heldByUser.merge(caller.user(), 1, Integer::sum);
         moveToBack(caller);
-        permit.complete(caller);
-        return;
+        next.permit.complete(caller);
+        return true;
       }
     }
+    return false;
   }
 
   /**

@@ -112,7 +112,7 @@ final class RunMeter implements Meter {
       throw ScriptAbortedException.limit(
           "the script needed more than " + maxBytes + " bytes of memory");
     }
-    throw new LaneExceededException(bytes <= maxBytesIn(Lane.SHORT) ? Lane.SHORT : Lane.LARGE);
+    throw new LaneExceededException(scheduler.laneFor(bytes));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package network.wcn.gateway.scheduler;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.gateway.lua.Meter;
@@ -11,10 +13,15 @@ import network.wcn.gateway.lua.ScriptAbortedException;
  * several threads, but not concurrently.
  */
 public final class ScriptJob {
+  /** The first lane admits any number of requests, so larger ones skip it. */
+  private static final long MAX_INLINE_REQUEST_BYTES = 16 << 10;
+
   private final ScriptScheduler scheduler;
   private final Caller caller;
+  private final List<Runnable> laneListeners = new ArrayList<>();
   private Lane lane = Lane.INLINE;
   private Admission admission = () -> true;
+  private long requestBytes;
   private boolean isRefused;
   private boolean isKilled;
 
@@ -33,13 +40,29 @@ public final class ScriptJob {
     this.caller = caller;
   }
 
+  /** Adds a listener. Must be called before {@link #execute}. */
+  public void onLaneChange(Runnable listener) {
+    laneListeners.add(listener);
+  }
+
+  /** Runs a small request. */
+  public void execute(Admission ofConnection, Runnable request) {
+    execute(0, ofConnection, request);
+  }
+
   /**
    * Runs the whole request as {@link #repeat} does, and then gives up its permit. It is
    * synchronized because a read that lacked memory can be started again before this has returned.
+   *
+   * @param expectedBytes the likely size of the request or its reply
    */
-  public synchronized void execute(Admission ofConnection, Runnable request) {
+  public synchronized void execute(long expectedBytes, Admission ofConnection, Runnable request) {
     admission = ofConnection;
+    requestBytes = expectedBytes;
     try {
+      if (expectedBytes > MAX_INLINE_REQUEST_BYTES) {
+        moveTo(scheduler.laneFor(expectedBytes));
+      }
       boolean _ =
           repeat(() -> {
             request.run();
@@ -53,7 +76,7 @@ public final class ScriptJob {
   /**
    * Calls {@code attempt} until its scripts stay within their lane, and waits for a permit before
    * each further call. An attempt that ends with {@link LaneExceededException} must have changed
-   * nothing.
+   * nothing. Each call is in a later lane, so there are at most five.
    */
   public <T> T repeat(Supplier<T> attempt) {
     while (true) {
@@ -67,8 +90,10 @@ public final class ScriptJob {
 
   private void moveTo(Lane next) {
     leaveLane();
+    laneListeners.forEach(Runnable::run);
     isSlow = next != Lane.SHORT;
-    if (scheduler.acquire(next, caller, next == Lane.SHORT || admission.beforeLongWait())) {
+    if (scheduler.acquire(
+        next, caller, requestBytes, next == Lane.SHORT || admission.beforeLongWait())) {
       lane = next;
     } else {
       isRefused = true;
@@ -77,7 +102,7 @@ public final class ScriptJob {
 
   private void leaveLane() {
     if (lane != Lane.INLINE) {
-      scheduler.release(lane, caller);
+      scheduler.release(lane, caller, requestBytes);
       lane = Lane.INLINE;
     }
   }

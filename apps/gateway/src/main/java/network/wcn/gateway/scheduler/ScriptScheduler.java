@@ -115,6 +115,11 @@ public final class ScriptScheduler {
     longWaits.forEach(giveUp -> giveUp.complete(true));
   }
 
+  /** Returns whether no script holds or awaits a permit or a core. */
+  public boolean isIdle() {
+    return cores.isIdle() && permits.values().stream().allMatch(FairSemaphore::isIdle);
+  }
+
   Ticker ticker() {
     return ticker;
   }
@@ -125,6 +130,11 @@ public final class ScriptScheduler {
 
   Duration timeout() {
     return timeout;
+  }
+
+  /** Returns the first lane with permits that allows this much memory. */
+  Lane laneFor(long bytes) {
+    return bytes <= maxBytes(Lane.SHORT) ? Lane.SHORT : Lane.LARGE;
   }
 
   long maxBytes(Lane lane) {
@@ -140,9 +150,9 @@ public final class ScriptScheduler {
    * Acquires a permit for a lane. Returns false after a timeout, or if none is free and {@code
    * mayWait} is false. In the {@code SHORT} lane, it always waits.
    */
-  boolean acquire(Lane lane, Caller caller, boolean mayWait) {
+  boolean acquire(Lane lane, Caller caller, long requestBytes, boolean mayWait) {
     if (lane == Lane.SHORT) {
-      permitsOf(lane).acquire(caller);
+      Caller _ = permitsOf(lane).request(caller, shortPermitsFor(requestBytes)).join();
     } else if (!acquireWithTimeout(lane, caller, mayWait)) {
       return false;
     }
@@ -164,8 +174,15 @@ public final class ScriptScheduler {
     }
   }
 
-  void release(Lane lane, Caller caller) {
-    permitsOf(lane).release(caller);
+  void release(Lane lane, Caller caller, long requestBytes) {
+    permitsOf(lane).release(caller, lane == Lane.SHORT ? shortPermitsFor(requestBytes) : 1);
+  }
+
+  /**
+   * Nodes reject too many large values at once, so a large request counts as several small ones.
+   */
+  private int shortPermitsFor(long requestBytes) {
+    return Math.clamp(requestBytes * SHORT_PERMITS / (memoryBytes / 3), 1, SHORT_PERMITS);
   }
 
   private FairSemaphore permitsOf(Lane lane) {

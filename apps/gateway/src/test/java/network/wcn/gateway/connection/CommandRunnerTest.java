@@ -9,8 +9,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Action;
+import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.scheduler.Caller;
 import network.wcn.gateway.scheduler.ScriptJob;
 import network.wcn.gateway.scheduler.ScriptScheduler;
@@ -49,7 +52,6 @@ class CommandRunnerTest {
   }
 
   @Test
-  @SuppressWarnings("NullAway") // The runner does not look at the steps of a script.
   void aLargeCommandDoesNotWaitForALargeScript() {
     CommandRunner runner = new CommandRunner(Thread::startVirtualThread, 1 << 20);
     ScriptJob job =
@@ -58,7 +60,7 @@ class CommandRunnerTest {
     CompletableFuture<Boolean> hasScriptStarted = new CompletableFuture<>();
     CompletableFuture<Boolean> hasCommandRun = new CompletableFuture<>();
     runner.start(
-        new Action.Work("eval", List.of(), Set.of(), true, null, null, null, Optional.of(job)),
+        workOf(job),
         8 << 20,
         new BufferBudget(1 << 20).open(),
         Runnable::run,
@@ -71,5 +73,51 @@ class CommandRunnerTest {
     runner.execute(List.of(), 8 << 20, () -> hasCommandRun.complete(true));
 
     await().until(hasCommandRun::isDone);
+  }
+
+  @Test
+  void aTransactionThatChangesItsLaneMidwayDoesNotDeadlockWithAScript() {
+    Script.loadInterpreter();
+    List<Thread> threads = new ArrayList<>();
+    CommandRunner runner =
+        new CommandRunner(task -> threads.add(Thread.startVirtualThread(task)), 512 << 10);
+    ScriptScheduler scheduler =
+        new ScriptScheduler(() -> 0, () -> 0, Duration.ofHours(1), 48 << 20, 2, Metrics.none());
+    List<CompletableFuture<Boolean>> gates = new ArrayList<>();
+    AtomicInteger finished = new AtomicInteger();
+    for (boolean isTransaction : List.of(false, true)) {
+      ScriptJob job = scheduler.newJob(new Caller(Bytes.empty(), gates.size()));
+      CompletableFuture<Boolean> gate = new CompletableFuture<>();
+      gates.add(gate);
+      Supplier<Integer> large =
+          () ->
+              job.run(
+                  new Script(Bytes.empty()),
+                  meter -> {
+                    meter.checkMemory(8 << 20);
+                    return finished.incrementAndGet();
+                  });
+      runner.start(
+          workOf(job),
+          512 << 10,
+          new BufferBudget(1 << 20).open(),
+          Runnable::run,
+          _ -> {
+            gate.join();
+            var _ = isTransaction ? job.repeat(large) : large.get();
+          });
+      await().until(() -> threads.getLast().getState() == Thread.State.WAITING);
+    }
+
+    gates.getFirst().complete(true);
+    await().until(() -> threads.getFirst().getState() != Thread.State.RUNNABLE);
+    gates.getLast().complete(true);
+
+    await().until(() -> finished.get() == 2);
+  }
+
+  @SuppressWarnings("NullAway") // The runner does not look at the steps of a script.
+  private static Action.Work workOf(ScriptJob job) {
+    return new Action.Work("eval", List.of(), Set.of(), true, null, null, null, Optional.of(job));
   }
 }

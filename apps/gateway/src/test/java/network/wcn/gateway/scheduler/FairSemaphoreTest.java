@@ -1,5 +1,6 @@
 package network.wcn.gateway.scheduler;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -8,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +31,19 @@ class FairSemaphoreTest {
     }
     assertEquals(0, turns.waitingCount());
     return String.join(" ", served);
+  }
+
+  @Test
+  void aLargeRequestWaitsForAllItsPermitsAndIsNotOvertaken() {
+    FairSemaphore four = new FairSemaphore(4, 4);
+    Caller caller = new Caller(Bytes.empty(), 1);
+    var requests = Stream.of(1, 4, 1, 1).map(count -> four.request(caller, count)).toList();
+    assertThat(requests).map(CompletableFuture::isDone).containsExactly(true, false, false, false);
+
+    four.release(caller, 1);
+    assertThat(requests).map(CompletableFuture::isDone).containsExactly(true, true, false, false);
+    four.release(caller, 4);
+    assertThat(requests).allMatch(CompletableFuture::isDone);
   }
 
   @Test
