@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.wcn.client.Change;
 import network.wcn.client.RecordHandle;
 import network.wcn.client.WcnClient;
@@ -219,5 +222,92 @@ class ScriptsTest {
     assertEquals(
         "*[:3 :3 $8.0.0]",
         client.call(eval("return {redis.LOG_WARNING, server.REPL_ALL, redis.REDIS_VERSION}", "0")));
+  }
+
+  /** The bounds are more than six standard deviations from the mean. */
+  @ParameterizedTest
+  @ValueSource(strings = {"", "redis.call('get', 'n') "})
+  void aScriptThatCountsByChanceCountsItsShare(String first) {
+    var _ =
+        client.pipeline(
+            Collections.nCopies(
+                1_000,
+                eval(first + "if math.random() < 0.5 then redis.call('incr', 'n') end", "1 n")));
+
+    assertThat(Integer.parseInt(client.call("GET n").substring(1))).isBetween(400, 600);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"math.random(1e9)", "redis.call('time')[2]"})
+  void aScriptMayChooseItsKeyByChanceOrByTheTime(String suffix) throws IOException {
+    List<String> requests =
+        Collections.nCopies(3, eval("return redis.call('incr', 'n' .. " + suffix + ")", "0"));
+    try (TestGateway legacy = TestGateway.withoutAtomicKeys(Map.of());
+        RespClient user = legacy.connect()) {
+      assertThat(client.pipeline(requests)).containsOnly(":1");
+      assertThat(user.pipeline(requests)).containsOnly(":1");
+    }
+  }
+
+  @Test
+  void theRepliesThatAScriptGetsAreLimitedOneByOne() throws IOException {
+    try (TestGateway small =
+            new TestGateway(Map.of("GATEWAY_MAX_BUFFER_BYTES", String.valueOf(64 << 20)));
+        RespClient user = small.connect()) {
+      assertEquals(":1", user.call("HSET k f " + "x".repeat(1 << 20)));
+      String once = eval("return #redis.call('hmget', 'k'" + ", 'f'".repeat(9) + ")", "1 k");
+
+      assertThat(user.pipeline(List.of("MULTI", once, once, "EXEC"))).endsWith("*[:9 :9]");
+      assertThat(
+              user.call(eval("return #redis.call('hmget', 'k'" + ", 'f'".repeat(17) + ")", "1 k")))
+          .startsWith("-ERR the reply has more than");
+    }
+  }
+
+  @Test
+  void aQueuedScriptWithoutKeysIsNotASecondKeyUnlessItUsesOne() throws IOException {
+    String undeclared = eval("return redis.call('incr', 'other')", "0");
+    try (TestGateway strict = new TestGateway(Map.of());
+        RespClient user = strict.connect()) {
+      assertThat(user.pipeline(List.of("MULTI", eval("return 1", "0"), "PING", "EXEC")))
+          .endsWith("*[:1 +PONG]");
+      assertThat(
+              user.pipeline(
+                  List.of(
+                      "MULTI",
+                      "SCRIPT LOAD " + RespClient.word(INCREMENT),
+                      "EVALSHA " + sha(INCREMENT) + " 1 k",
+                      "EXEC")))
+          .endsWith("*[$" + sha(INCREMENT) + " :1]");
+      assertThat(user.pipeline(List.of("MULTI", "INCR k", undeclared, "EXEC")).getLast())
+          .contains("several keys");
+      assertThat(user.pipeline(List.of("MULTI", undeclared, "EXEC")).getLast())
+          .contains("several keys");
+      assertEquals("*[$1 nil]", user.call("MGET k other"));
+    }
+    assertThat(send("MULTI", "INCR k", undeclared, "EXEC")).endsWith("*[:1 :1]");
+  }
+
+  @Test
+  void statusAndErrorRepliesKeepTheirBytes() {
+    assertEquals("+aÿÃ©", client.call(eval("return {ok = 'a\\255é'}", "0")));
+    assertEquals("+Ã©", client.call(eval("return {ok = 'é'}", "0")));
+    assertEquals("-E þ", client.call(eval("return {err = 'E \\254'}", "0")));
+    assertThat(client.call(eval("error({err = 'E \\254'})", "0"))).startsWith("-E þ script: ");
+  }
+
+  @Test
+  void aLargePopIsSplitOnlyOutsideAScript() {
+    assertEquals(
+        ":2100",
+        client.call(
+            IntStream.range(0, 2_100)
+                .mapToObj(i -> " " + i)
+                .collect(Collectors.joining("", "SADD k", ""))));
+
+    assertThat(client.call(eval("return redis.call('spop', 'k', 2000)", "1 k")))
+        .startsWith("-NOPERM");
+    assertThat(client.call("SPOP k 2000").split(" ", -1)).hasSize(2_000).doesNotHaveDuplicates();
+    assertEquals(":100", client.call("SCARD k"));
   }
 }

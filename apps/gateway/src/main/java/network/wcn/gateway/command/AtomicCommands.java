@@ -60,11 +60,8 @@ final class AtomicCommands {
       KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
     return (store, arguments) -> {
       try {
-        return store.chargeReply(
-            store.read(
-                arguments.key(),
-                wanted,
-                step -> read.apply(step, contentOf(type, step, arguments))));
+        return store.read(
+            arguments.key(), wanted, step -> read.apply(step, contentOf(type, step, arguments)));
       } catch (KeyTooLargeException e) {
         store.rethrowInStep(e);
         return read.apply(store, pagesOf(type, store, arguments));
@@ -81,7 +78,7 @@ final class AtomicCommands {
    */
   static Optional<MapPage> firstPage(
       KeyType type, Store store, Arguments arguments, IntSupplier count) {
-    if (store.isInStep() || !store.hasAtomicKeys()) {
+    if (store.isInStep()) {
       return Optional.empty();
     }
     try {
@@ -127,10 +124,9 @@ final class AtomicCommands {
     Wanted wanted = command.wantedFor(arguments);
     Function<Store, Reply> steps = step -> command.handler().run(step, arguments);
     try {
-      return store.chargeReply(
-          command.writes()
-              ? store.update(arguments.key(), wanted, steps)
-              : store.read(arguments.key(), wanted, steps));
+      return command.writes()
+          ? store.update(arguments.key(), wanted, steps)
+          : store.read(arguments.key(), wanted, steps);
     } catch (KeyTooLargeException e) {
       store.rethrowInStep(e);
       return runInParts(command, store, arguments).orElseThrow(() -> e);

@@ -3,12 +3,10 @@ package network.wcn.gateway.command;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Database;
@@ -23,12 +21,8 @@ import network.wcn.gateway.store.Store;
  * exception, which discards the draft.
  */
 final class AtomicScript {
-  /** A script that derives its key from the time can need another key on its next run. */
-  static final int MAX_KEYS_TRIED = 4;
-
   private final Store store;
-  private final boolean isReadOnly;
-  private final Function<Script.Host, Reply> script;
+  private final ScriptCall call;
 
   private record ScriptKey(Database database, Bytes key) {}
 
@@ -46,46 +40,22 @@ final class AtomicScript {
     }
   }
 
-  private AtomicScript(Store store, boolean isReadOnly, Function<Script.Host, Reply> script) {
+  AtomicScript(Store store, ScriptCall call) {
     this.store = store;
-    this.isReadOnly = isReadOnly;
-    this.script = script;
+    this.call = call;
   }
 
-  /** Runs a script in the way that the network allows. This is how scripts reach the network. */
-  static Reply run(
-      Store store, boolean isReadOnly, Function<Script.Host, Reply> script, List<Bytes> keys) {
-    Function<Script.Host, Reply> counted = withReplyMetering(script, store);
-    return store.hasAtomicKeys()
-        ? new AtomicScript(store, isReadOnly, counted).run(keys)
-        : new LegacyScript(store, isReadOnly, counted).run(keys);
-  }
-
-  /**
-   * Wraps a script so that its reply is charged to the memory budget before the commit, because
-   * many scripts can be waiting to commit at once.
-   */
-  private static Function<Script.Host, Reply> withReplyMetering(
-      Function<Script.Host, Reply> script, Store store) {
-    AtomicLong reservedBytes = new AtomicLong();
-    return host -> {
-      Reply reply = script.apply(host);
-      long bytes = Reply.heapBytes(reply);
-      store.reserve(Math.max(0, bytes - reservedBytes.getAndAccumulate(bytes, Math::max)));
-      return reply;
-    };
-  }
-
-  private Reply run(List<Bytes> declaredKeys) {
+  Reply run() {
     if (store.isInStep()) {
       try {
-        return runOn(store, Optional.of(new ScriptKey(store.database(), declaredKeys.getFirst())));
+        return runOn(
+            store, call.keyInTransaction().map(key -> new ScriptKey(store.database(), key)));
       } catch (KeyNeededException _) {
-        throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on an undeclared key");
+        throw call.outsideTransaction("an undeclared key");
       }
     }
-    Supplier<Reply> next = () -> runOn(store, Optional.empty());
-    for (int tried = 0; tried <= MAX_KEYS_TRIED; tried++) {
+    Supplier<Reply> next = this::runWithoutKey;
+    for (int tried = 0; tried <= ScriptCall.MAX_KEYS_TRIED; tried++) {
       try {
         return next.get();
       } catch (KeyNeededException e) {
@@ -95,10 +65,21 @@ final class AtomicScript {
     throw Unsupported.SCRIPT_SCOPE.refusalOf("a script that uses another key each time it runs");
   }
 
+  private Reply runWithoutKey() {
+    Reply reply = runOn(store, Optional.empty());
+    if (call.time().isProvisional() && !call.declaredKeys().isEmpty()) {
+      // The time may have decided that no key is needed. It is replaced in either case, because
+      // replacing it only for runs that need the key would make those rarer.
+      throw new KeyNeededException(
+          new ScriptKey(store.database(), call.declaredKeys().getFirst()), Wanted.NOTHING);
+    }
+    return reply;
+  }
+
   private Reply commit(ScriptKey needed, Wanted wanted) {
     Store ofKey = store.in(needed.database);
     Function<Store, Reply> steps = step -> runOn(step.in(store.database()), Optional.of(needed));
-    if (isReadOnly) {
+    if (call.isReadOnly()) {
       return ofKey.read(needed.key, wanted, steps);
     }
     ofKey.prepareWrite(needed.key);
@@ -120,8 +101,8 @@ final class AtomicScript {
                 : new KeyNeededException(needed, command.wantedFor(arguments));
           }
           hasUsedKey.set(true);
-          return command.handler().run(step, arguments);
+          return command.handler().run(step.metered(call.memory().newRun()), arguments);
         };
-    return script.apply(new ScriptHost(step, isReadOnly, target));
+    return call.runOnce(step, target);
   }
 }

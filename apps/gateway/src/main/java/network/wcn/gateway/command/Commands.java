@@ -145,7 +145,7 @@ final class Commands {
                   checkedOnMiss(FieldExpiryCommands.httl(PXAT)))),
           inOneStep(writing("sadd", -3, FIELDS, NOTHING, SetCommands::sadd)),
           inOneStep(writing("srem", -3, FIELDS, NOTHING, SetCommands::srem)),
-          inOneStep(writing("spop", -2, FIRST, SMALL_MAP, SetCommands::spop)),
+          writing("spop", -2, FIRST, SMALL_MAP, SetCommands::spop),
           inOneStep(reading("sismember", 3, FIELDS, NOTHING, SetCommands::sismember)),
           inOneStep(reading("smismember", -3, FIELDS, NOTHING, SetCommands::smismember)),
           content("scard", KeyType.SET, WHOLE_MAP, HashCommands::size),
@@ -172,7 +172,7 @@ final class Commands {
           new Command.OfSession("ping", -1, (_, arguments) -> ServerCommands.ping(arguments)),
           new Command.OfSession("echo", 2, ServerCommands::echo),
           new Command.OfSession(
-              "time", 1, (session, _) -> ServerCommands.time(session.store().nowUnixMillis())),
+              "time", 1, (session, _) -> ServerCommands.time(session.store().nextUnixMicros())),
           new Command.OfSession("info", -1, ServerCommands::info),
           new Command.OfSession("config", -2, ServerCommands::config),
           new Command.OfSession("command", -1, ServerCommands::command));

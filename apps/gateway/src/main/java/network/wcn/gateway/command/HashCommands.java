@@ -169,14 +169,13 @@ final class HashCommands {
 
   /**
    * Wraps a hash command that changes nothing if its key is absent. If the reply suggests that
-   * nothing was found, the wrapper checks whether the key has another type. With atomic keys this
-   * is skipped, because each step checks the type.
+   * nothing was found, the wrapper checks whether the key has another type.
    */
   static Command.Handler checkedOnMiss(Command.Handler handler) {
     return (store, arguments) -> {
       Reply reply = handler.run(store, arguments);
-      if (!store.hasAtomicKeys() && mayBeMiss(reply)) {
-        store.hash(arguments.key()).requireType();
+      if (mayBeMiss(reply)) {
+        store.mode().checkTypeAfterMiss(store, arguments.key());
       }
       return reply;
     };

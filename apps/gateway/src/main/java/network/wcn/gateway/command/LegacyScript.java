@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
-import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
@@ -26,8 +24,7 @@ import network.wcn.gateway.store.Value;
  */
 final class LegacyScript {
   private final Store store;
-  private final boolean isReadOnly;
-  private final Function<Script.Host, Reply> script;
+  private final ScriptCall call;
 
   /** The one string or hash field that a script uses. */
   private record ScriptRecord(Database database, Bytes key, Optional<Bytes> field) {}
@@ -47,26 +44,25 @@ final class LegacyScript {
     }
   }
 
-  LegacyScript(Store store, boolean isReadOnly, Function<Script.Host, Reply> script) {
+  LegacyScript(Store store, ScriptCall call) {
     this.store = store;
-    this.isReadOnly = isReadOnly;
-    this.script = script;
+    this.call = call;
   }
 
-  Reply run(List<Bytes> declaredKeys) {
+  Reply run() {
     Optional<LegacyDraft> transactionDraft = store.legacyDraft();
     if (transactionDraft.isPresent()) {
       try {
-        return runOn(
-            new ScriptRecord(store.database(), declaredKeys.getFirst(), Optional.empty()),
-            transactionDraft.get(),
-            Expiration.NEVER);
+        return call.keyInTransaction()
+            .map(key -> new ScriptRecord(store.database(), key, Optional.empty()))
+            .map(record -> runOn(record, transactionDraft.get(), Expiration.NEVER))
+            .orElseGet(() -> runWith(store, Optional.empty()));
       } catch (RecordNeededException _) {
-        throw Unsupported.SCRIPT_SCOPE.refusalOf("a queued script on a hash or an undeclared key");
+        throw call.outsideTransaction("a hash or an undeclared key");
       }
     }
     Optional<ScriptRecord> record = Optional.empty();
-    for (int tried = 0; tried <= AtomicScript.MAX_KEYS_TRIED; tried++) {
+    for (int tried = 0; tried <= ScriptCall.MAX_KEYS_TRIED; tried++) {
       try {
         return record
             .map(needed -> commit(store.in(needed.database), needed))
@@ -83,7 +79,7 @@ final class LegacyScript {
    * may have selected itself.
    */
   private Reply commit(Store store, ScriptRecord record) {
-    if (!isReadOnly) {
+    if (!call.isReadOnly()) {
       store.prepareWrite(record.key);
     }
     if (record.field.isPresent()) {
@@ -106,11 +102,7 @@ final class LegacyScript {
   }
 
   private Reply runOn(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {
-    // Turn off the store's memory accounting, because the script's own meter already counts the
-    // replies of its commands.
-    return runWith(
-        store.metered(_ -> {}).inLegacyStep(draft),
-        Optional.of(new Loaded(record, draft, ofNewField)));
+    return runWith(store.inLegacyStep(draft), Optional.of(new Loaded(record, draft, ofNewField)));
   }
 
   private Reply runWith(Store inMemory, Optional<Loaded> loaded) {
@@ -129,9 +121,9 @@ final class LegacyScript {
           hasUsedRecord.set(true);
           return needed.field.isPresent()
               ? runOnField(loaded.get().draft, loaded.get().ofNewField, arguments)
-              : command.handler().run(inMemory, arguments);
+              : command.handler().run(inMemory.metered(call.memory().newRun()), arguments);
         };
-    return script.apply(new ScriptHost(inMemory, isReadOnly, target));
+    return call.runOnce(inMemory, target);
   }
 
   private static ScriptRecord recordOf(

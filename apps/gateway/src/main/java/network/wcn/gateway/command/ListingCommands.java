@@ -52,7 +52,7 @@ final class ListingCommands {
     if (!entry.isMap() || word.equals(KeyType.STRING.word())) {
       return !entry.isMap() && word.equals(KeyType.STRING.word());
     }
-    boolean isSet = store.hasAtomicKeys() && store.storedHash(entry.key()).head().isSet();
+    boolean isSet = store.mode().isSet(store.storedHash(entry.key()));
     return word.equals((isSet ? KeyType.SET : KeyType.HASH).word());
   }
 

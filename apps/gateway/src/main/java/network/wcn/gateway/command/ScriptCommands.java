@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.StepTime;
 import network.wcn.gateway.lua.InvalidScriptException;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.lua.ScriptAbortedException;
@@ -14,6 +15,7 @@ import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.scheduler.ScriptJob;
 import network.wcn.gateway.scheduler.ScriptScheduler;
+import network.wcn.gateway.store.PeakMeter;
 import network.wcn.gateway.store.Store;
 
 /**
@@ -56,11 +58,21 @@ final class ScriptCommands {
     boolean isReadOnly = name.endsWith("_ro");
     Function<Script.Host, Reply> run =
         host -> job.run(script, meter -> script.run(keys, values, host, meter));
+    StepTime time = new StepTime();
+    job.onLaneChange(time::afterWait);
     return work(
         script,
         keys,
         !isReadOnly,
-        given -> AtomicScript.run(given, isReadOnly || script.isReadOnly(), run, keys));
+        given ->
+            new ScriptCall(
+                    run,
+                    keys,
+                    isReadOnly || script.isReadOnly(),
+                    store.seed(),
+                    time,
+                    new PeakMeter(given::reserve))
+                .run(given));
   }
 
   Action script() {

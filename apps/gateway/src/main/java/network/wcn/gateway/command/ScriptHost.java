@@ -2,6 +2,7 @@ package network.wcn.gateway.command;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.request.Arguments;
@@ -16,9 +17,10 @@ import network.wcn.gateway.store.Store;
  * returned to the script. A refusal is thrown past it, so that {@code redis.pcall} cannot hide it.
  */
 final class ScriptHost implements Script.Host {
-  private final boolean isReadOnly;
+  private final Store store;
+  private final ScriptCall script;
   private final Target target;
-  private final long nowUnixMillis;
+  private OptionalLong unixMicros = OptionalLong.empty();
   private Database database;
 
   /** Runs a script's commands that use records. */
@@ -28,16 +30,21 @@ final class ScriptHost implements Script.Host {
   }
 
   /** {@code store} gives the time, and the database with which the script begins. */
-  ScriptHost(Store store, boolean isReadOnly, Target target) {
+  ScriptHost(Store store, ScriptCall script, Target target) {
     this.database = store.database();
-    this.isReadOnly = isReadOnly;
+    this.script = script;
     this.target = target;
-    this.nowUnixMillis = store.nowUnixMillis();
+    this.store = store;
   }
 
   @Override
   public Reply call(List<Bytes> words) {
     return ErrorReplyException.replyUnlessRefused(() -> run(new Arguments(words)));
+  }
+
+  @Override
+  public long randomSeed() {
+    return script.seed();
   }
 
   @Override
@@ -54,7 +61,10 @@ final class ScriptHost implements Script.Host {
       return runOnRecord(ofRecords, arguments);
     }
     return switch (command.name()) {
-      case "time" -> ServerCommands.time(nowUnixMillis);
+      case "time" -> {
+        unixMicros = OptionalLong.of(unixMicros.orElseGet(() -> store.unixMicrosOf(script.time())));
+        yield ServerCommands.time(unixMicros.getAsLong());
+      }
       case "ping", "echo" -> ServerCommands.ping(arguments);
       case "select" -> {
         database = SessionCommands.databaseOf(arguments);
@@ -83,7 +93,7 @@ final class ScriptHost implements Script.Host {
   }
 
   private Reply runOnRecord(Command.OfRecords command, Arguments arguments) {
-    if (isReadOnly && command.writes()) {
+    if (script.isReadOnly() && command.writes()) {
       throw new ErrorReplyException("ERR Write commands are not allowed from read-only scripts.");
     }
     return target.run(database, command, arguments);

@@ -51,9 +51,10 @@ final class ServerCommands {
     return Reply.of(arguments.at(1));
   }
 
-  static Reply time(long millis) {
+  static Reply time(long unixMicros) {
     return Reply.array(
-        Reply.of(Long.toString(millis / 1000)), Reply.of(Long.toString(millis % 1000 * 1000)));
+        Reply.of(Long.toString(unixMicros / 1_000_000)),
+        Reply.of(Long.toString(unixMicros % 1_000_000)));
   }
 
   static Reply info(Session session, Arguments arguments) {

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
@@ -42,6 +44,7 @@ public final class Session {
   private final Accounts accounts;
   private final Statistics statistics;
   private final Scripts scripts;
+  private final LongSupplier seeds;
   private final Transaction transaction = new Transaction(this);
   private Bytes user = Bytes.utf8(Accounts.DEFAULT_USER);
   private Optional<Store> store;
@@ -58,6 +61,12 @@ public final class Session {
   private Optional<ScriptJob> scriptJob = Optional.empty();
 
   public Session(long id, Accounts accounts, Scripts scripts, Statistics statistics) {
+    this(id, accounts, scripts, statistics, () -> ThreadLocalRandom.current().nextLong());
+  }
+
+  /** {@code seeds} gives each command the seed of its random numbers. */
+  Session(long id, Accounts accounts, Scripts scripts, Statistics statistics, LongSupplier seeds) {
+    this.seeds = seeds;
     this.scripts = scripts;
     this.statistics = statistics;
     this.id = id;
@@ -184,7 +193,7 @@ public final class Session {
   }
 
   Store store() {
-    return store.orElseThrow().in(database);
+    return store.orElseThrow().in(database).withSeed(seeds.getAsLong());
   }
 
   /** Returns the name of the user, if the session is authenticated. */

@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
@@ -64,6 +66,48 @@ final class SetCommands {
     if (count < 0) {
       throw new ErrorReplyException("ERR value is out of range, must be positive");
     }
+    List<Reply> popped;
+    try {
+      popped = popAtomically(store, arguments, count);
+    } catch (KeyTooLargeException e) {
+      store.rethrowInStep(e);
+      popped = popInParts(store, arguments, count);
+    }
+    return arguments.count() == 2
+        ? popped.stream().findFirst().orElse(Reply.Nil.INSTANCE)
+        : new Reply.Members(popped);
+  }
+
+  /**
+   * Pops members in several steps. If a later step fails without effect, this returns the members
+   * that are already removed, because an error would lose them.
+   */
+  private static List<Reply> popInParts(Store store, Arguments arguments, long count) {
+    List<Reply> popped = new ArrayList<>();
+    while (popped.size() < count) {
+      long wanted = Math.min(count - popped.size(), POP_CANDIDATES);
+      try {
+        List<Reply> part = popAtomically(store, arguments, wanted);
+        popped.addAll(part);
+        if (part.size() < wanted) {
+          break;
+        }
+      } catch (RuntimeException e) {
+        if (popped.isEmpty()
+            || (e instanceof ErrorReplyException error && error.isUnknownOutcome())) {
+          throw e;
+        }
+        break;
+      }
+    }
+    return popped;
+  }
+
+  private static List<Reply> popAtomically(Store store, Arguments arguments, long count) {
+    return store.update(arguments.key(), Wanted.SMALL_MAP, step -> pop(step, arguments, count));
+  }
+
+  private static List<Reply> pop(Store store, Arguments arguments, long count) {
     DraftHash set = store.set(arguments);
     List<Bytes> names =
         new ArrayList<>(
@@ -71,12 +115,10 @@ final class SetCommands {
                 ? set.map().names()
                 : set.map().firstNames(Math.max((int) count, POP_CANDIDATES)));
     if (count < names.size()) {
-      Collections.shuffle(names);
+      Collections.shuffle(names, store.random());
     }
     List<Bytes> popped = names.stream().limit(count).toList();
     int _ = set.deleteAll(new LinkedHashSet<>(popped));
-    return arguments.count() == 2
-        ? store.reply(popped.stream().findFirst())
-        : new Reply.Members(popped.stream().map(store::reply).toList());
+    return popped.stream().map(store::reply).toList();
   }
 }

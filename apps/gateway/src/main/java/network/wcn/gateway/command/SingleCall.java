@@ -99,7 +99,8 @@ public interface SingleCall {
               .whenComplete((reply, failure) ->
                   whenEnded.accept(
                       failure == null
-                          ? metered -> metered.chargeReply(reply)
+                          ? metered ->
+                              reply instanceof Reply.Bulk(Bytes old) ? metered.reply(old) : reply
                           : throwing(errorOfUpdate(failure))));
     });
   }

@@ -72,20 +72,28 @@ final class StringCommands {
       return Reply.OK;
     }
     boolean readsValue = options.has("get") || options.compared().isPresent();
+    Cell string = store.string(key);
     boolean takesAnyType =
-        !readsValue && (store.hasAtomicKeys() || options.flags().equals(Set.of("nx")));
-    return (takesAnyType ? store.string(key) : store.checkedString(key))
-        .atomically(draft -> {
-          Optional<Bytes> old = options.has("get") ? draft.bytes() : Optional.empty();
-          boolean isSet =
-              draft.isOfOtherType()
-                  ? tryReplaceOtherType(store, arguments, options, expiration)
-                  : options.set(draft, arguments.at(2), expiration);
-          if (options.has("get")) {
-            return Reply.orNil(old);
-          }
-          return isSet ? Reply.OK : Reply.Nil.INSTANCE;
-        });
+        !readsValue && (string.replacesOtherType() || options.flags().equals(Set.of("nx")));
+    Reply reply =
+        (takesAnyType ? string : store.checkedString(key))
+            .atomically(draft -> {
+              Optional<Bytes> old = options.has("get") ? draft.bytes() : Optional.empty();
+              boolean isSet =
+                  draft.isOfOtherType()
+                      ? tryReplaceOtherType(store, arguments, options, expiration)
+                      : options.set(draft, arguments.at(2), expiration);
+              if (options.has("get")) {
+                return Reply.orNil(old);
+              }
+              return isSet ? Reply.OK : Reply.Nil.INSTANCE;
+            });
+    return chargedInStep(store, reply);
+  }
+
+  /** Charges an old value that a write returns, as long as the write can still be discarded. */
+  private static Reply chargedInStep(Store store, Reply reply) {
+    return reply instanceof Reply.Bulk(Bytes old) && store.isInStep() ? store.reply(old) : reply;
   }
 
   private static boolean tryReplaceOtherType(
@@ -135,7 +143,8 @@ final class StringCommands {
   }
 
   static Reply getdel(Store store, Arguments arguments) {
-    return Reply.orNil(store.checkedString(arguments.key()).atomically(Cell::take));
+    return chargedInStep(
+        store, Reply.orNil(store.checkedString(arguments.key()).atomically(Cell::take)));
   }
 
   static Reply delifeq(Store store, Arguments arguments) {

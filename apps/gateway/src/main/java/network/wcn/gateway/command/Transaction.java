@@ -20,8 +20,8 @@ import network.wcn.gateway.store.WatchedKey;
 
 /**
  * The {@code WATCH} and {@code MULTI} state of one connection. If all watched keys and queued
- * commands concern one key, {@code EXEC} is one atomic step. Otherwise it runs command by command,
- * if non-atomic execution is allowed. Not thread-safe.
+ * commands concern at most one key, {@code EXEC} is one atomic step. Otherwise it runs command by
+ * command, if non-atomic execution is allowed. Not thread-safe.
  */
 final class Transaction {
   /** The memory overhead of each queued word. */
@@ -29,7 +29,6 @@ final class Transaction {
 
   private static final long MAX_BYTES = 32 << 20;
   private static final String SEVERAL_KEYS = "a transaction on several keys";
-  private static final String ON_HASH = "a transaction on a hash";
   private static final String ABORTED = "EXECABORT Transaction discarded because of: ";
 
   /**
@@ -105,7 +104,7 @@ final class Transaction {
     List<Bytes> keys = command.keys().keysIn(arguments);
     firstKey = firstKey.or(() -> keys.stream().findFirst());
     boolean isOneKey = keys.size() == 1 && keys.contains(firstKey.orElseThrow());
-    if (isOneKey && (session.store().hasAtomicKeys() || !isHashCommand(command.name()))) {
+    if (isOneKey && (!isHashCommand(command.name()) || session.store().mode().coversWholeKeys())) {
       return;
     }
     try {
@@ -122,18 +121,10 @@ final class Transaction {
   }
 
   private static void requireNonAtomic(Store store, boolean isOneKey) {
-    if (!isOneKey) {
-      store.requireNonAtomic(Unsupported.NON_ATOMIC.refusalOf(SEVERAL_KEYS));
-    } else if (store.hasAtomicKeys()) {
-      store.requireNonAtomic(
-          Unsupported.NON_ATOMIC.refusalSaying(
-              "this transaction is not supported: " + Unsupported.KEY_SIZE.reason()));
-    } else {
-      store.requireNonAtomic(
-          Unsupported.NON_ATOMIC.refusalSaying(
-              "%s is not supported: %s (see docs/use/atomic-keys.md#requirements)"
-                  .formatted(ON_HASH, Unsupported.NO_ATOMIC_KEYS.reason())));
-    }
+    store.requireNonAtomic(
+        isOneKey
+            ? store.mode().transactionRefusal()
+            : Unsupported.NON_ATOMIC.refusalOf(SEVERAL_KEYS));
   }
 
   /**
@@ -149,7 +140,8 @@ final class Transaction {
     return watched.stream()
         .filter(each -> work.keys().contains(each.key()) && each.store().isSameAs(work.store()))
         .findFirst()
-        .map(each -> work.withSteps(store -> each.read(store, wanted, work.steps())))
+        .map(each ->
+            work.withSteps(store -> store.mode().readWatched(store, each, wanted, work.steps())))
         .orElse(work);
   }
 
@@ -226,7 +218,7 @@ final class Transaction {
     }
     AtomicBoolean hasRun = new AtomicBoolean();
     Run run = new Run(conditions, session.actionsOf(commands, hasRun::get), wantedBy(commands));
-    Store first = run.work().map(Action.Work::store).findFirst().orElseGet(session::store);
+    Store first = run.workOnKeys().map(Action.Work::store).findFirst().orElseGet(session::store);
     Action.Work whole =
         new Action.Work(
             arguments.name(),
@@ -261,31 +253,55 @@ final class Transaction {
       return queued.stream().filter(Action.Work.class::isInstance).map(Action.Work.class::cast);
     }
 
+    /** Leaves out the scripts that declare no key. */
+    private Stream<Action.Work> workOnKeys() {
+      return work().filter(each -> each.scripts().isEmpty() || !each.keys().isEmpty());
+    }
+
+    /** Returns the keys by which the transaction is ordered; empty if it may touch any key. */
     List<Bytes> keys() {
-      return work().anyMatch(each -> each.keys().isEmpty())
-          ? List.of()
-          : Stream.concat(
-                  watched.stream().map(WatchedKey::key),
-                  work().flatMap(each -> each.keys().stream()))
-              .distinct()
-              .toList();
+      return work().anyMatch(each -> each.keys().isEmpty()) ? List.of() : namedKeys();
+    }
+
+    private List<Bytes> namedKeys() {
+      return Stream.concat(
+              watched.stream().map(WatchedKey::key), work().flatMap(each -> each.keys().stream()))
+          .distinct()
+          .toList();
     }
 
     Reply execute(Store store) {
-      boolean isOneKey = usesOneKey(store);
-      if (isOneKey && store.hasAtomicKeys()) {
-        try {
-          Wanted all = watched.isEmpty() ? wanted : wanted.and(Wanted.VALUES);
-          return store.chargeReply(store.update(keys().getFirst(), all, this::inStep));
-        } catch (KeyTooLargeException _) {
-          // The transaction is too large for one atomic step, so it can only run command by
-          // command.
+      try {
+        if (usesOneKey(store)) {
+          return onOneKey(store).orElseGet(() -> oneByOne(store, /* isOneKey= */ true));
         }
-      } else if (isOneKey && isOfString(store)) {
-        return store
-            .storedString(keys().getFirst())
-            .compareAndSet(draft -> inStep(store.inLegacyStep(draft)));
+        if (workOnKeys().findAny().isEmpty()) {
+          return watched.stream().allMatch(Run::isUnchanged)
+              ? repliesIn(store.inStepWithoutKey())
+              : Reply.Nil.OF_ARRAY;
+        }
+      } catch (ScriptCall.UndeclaredKeyException _) {
+        // Nothing has been changed.
       }
+      return oneByOne(store, /* isOneKey= */ false);
+    }
+
+    private Optional<Reply> onOneKey(Store store) {
+      Bytes key = namedKeys().getFirst();
+      if (keys().isEmpty()) {
+        store.prepareWrite(key);
+      }
+      return store
+          .mode()
+          .transact(
+              store,
+              key,
+              watched.isEmpty() ? wanted : wanted.and(Wanted.VALUES),
+              work().anyMatch(each -> isHashCommand(each.command())),
+              this::inStep);
+    }
+
+    private Reply oneByOne(Store store, boolean isOneKey) {
       if (work().findAny().isPresent()) {
         try {
           requireNonAtomic(store, isOneKey);
@@ -294,14 +310,19 @@ final class Transaction {
         }
       }
       return watched.stream().allMatch(Run::isUnchanged)
-          ? replies(work -> work.runAlone(store.in(work.store().database())))
+          ? replies(work -> work.runAlone(work.store().metered(store::reserve)))
           : Reply.Nil.OF_ARRAY;
     }
 
     private Reply inStep(Store step) {
       return watched.stream().allMatch(each -> each.isUnchangedIn(step))
-          ? replies(work -> ErrorReplyException.replyUnlessRefused(() -> work.steps().apply(step)))
+          ? repliesIn(step)
           : Reply.Nil.OF_ARRAY;
+    }
+
+    private Reply repliesIn(Store step) {
+      return replies(
+          work -> ErrorReplyException.replyUnlessRefused(() -> work.steps().apply(step)));
     }
 
     /**
@@ -317,14 +338,9 @@ final class Transaction {
     }
 
     private boolean usesOneKey(Store store) {
-      return keys().size() == 1
-          && work().allMatch(each -> each.store().isSameAs(store))
+      return namedKeys().size() == 1
+          && workOnKeys().allMatch(each -> !each.keys().isEmpty() && each.store().isSameAs(store))
           && watched.stream().allMatch(each -> each.store().isSameAs(store));
-    }
-
-    private boolean isOfString(Store store) {
-      return work().noneMatch(each -> isHashCommand(each.command()))
-          && !store.storedHash(keys().getFirst()).exists();
     }
 
     private Reply replies(Function<Action.Work, Reply> run) {

@@ -61,7 +61,8 @@ final class MeteredRun {
     memory.reserve(bytes);
     boolean lacksRoom =
         work.writes() ? memory.isExhausted() : memory.isOverBudget() && !hasOverdraft;
-    if (readBytes.addAndGet(bytes) > maxBytes || lacksRoom || memory.isClosed()) {
+    long totalBytes = readBytes.addAndGet(bytes);
+    if (bytes >= 0 && (totalBytes > maxBytes || lacksRoom || memory.isClosed())) {
       throw new NoRoomException();
     }
   }

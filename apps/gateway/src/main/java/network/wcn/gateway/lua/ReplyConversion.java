@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.gateway.lua.LuaStack.ValueType;
+import network.wcn.gateway.resp.LineText;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.resp.Version;
 
@@ -85,8 +86,8 @@ final class ReplyConversion {
   /** Returns the text of the error on top of the stack. */
   String errorText() {
     return switch (lua.type(-1)) {
-      case TABLE -> stringField("err").map(Bytes::toUtf8).orElse("ERR unknown error");
-      case STRING -> "ERR " + lua.checkString(-1).toUtf8();
+      case TABLE -> stringField("err").map(this::lineOf).orElse("ERR unknown error");
+      case STRING -> "ERR " + lineOf(lua.checkString(-1));
       default -> "ERR unknown error";
     };
   }
@@ -119,14 +120,14 @@ final class ReplyConversion {
 
   private Optional<Reply> taggedReply(int depth) {
     return stringField("err")
-        .<Reply>map(text -> new Reply.Failure(text.toUtf8().stripTrailing()))
-        .or(() -> stringField("ok").map(text -> new Reply.Status(text.toUtf8())))
+        .<Reply>map(text -> new Reply.Failure(lineOf(text).stripTrailing()))
+        .or(() -> stringField("ok").map(text -> new Reply.Status(lineOf(text))))
         .or(() ->
             field(
                 "double",
                 ValueType.NUMBER,
                 () -> new Reply.Decimal(Numbers.toExactText(lua.toNumber(-1)))))
-        .or(() -> stringField("big_number").map(text -> new Reply.BigNumber(text.toUtf8())))
+        .or(() -> stringField("big_number").map(text -> new Reply.BigNumber(lineOf(text))))
         .or(() ->
             field("verbatim_string", ValueType.TABLE, this::formattedReply).flatMap(reply -> reply))
         .or(() ->
@@ -139,6 +140,11 @@ final class ReplyConversion {
                 "set",
                 ValueType.TABLE,
                 () -> new Reply.Members(entries(depth, /* withValues= */ false))));
+  }
+
+  private String lineOf(Bytes text) {
+    lua.charge((long) Character.BYTES * text.size());
+    return LineText.decode(text);
   }
 
   private Optional<Reply> formattedReply() {

@@ -64,6 +64,11 @@ public final class Script {
     /** Runs one command. Any exception ends the script, and reaches the caller of {@link #run}. */
     Reply call(List<Bytes> words);
 
+    /** Returns the first state of {@code math.random}. */
+    default long randomSeed() {
+      return 0;
+    }
+
     /** Returns whether the user may run a command, given its name in lower case. */
     default boolean allows(String command) {
       return false;

@@ -1,6 +1,5 @@
 package network.wcn.gateway.lua;
 
-import java.util.concurrent.ThreadLocalRandom;
 import network.wcn.gateway.resp.Version;
 
 /** What the Java functions of one run of a script share. */
@@ -14,12 +13,13 @@ final class ScriptRun {
   private final Script.Host host;
   private final Meter meter;
   private Version version = Version.RESP2;
-  private long randomState = ThreadLocalRandom.current().nextLong();
+  private long randomState;
   private long writtenBytes;
 
   ScriptRun(Script.Host host, Meter meter) {
     this.host = host;
     this.meter = meter;
+    this.randomState = host.randomSeed();
   }
 
   Meter meter() {

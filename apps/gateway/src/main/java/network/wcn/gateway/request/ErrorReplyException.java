@@ -57,6 +57,11 @@ public final class ErrorReplyException extends RuntimeException {
     }
   }
 
+  /** Returns whether an atomic write may have been applied despite this error. */
+  public boolean isUnknownOutcome() {
+    return String.valueOf(getMessage()).startsWith("UNKNOWN ");
+  }
+
   public Reply reply() {
     return new Reply.Failure(String.valueOf(getMessage()));
   }

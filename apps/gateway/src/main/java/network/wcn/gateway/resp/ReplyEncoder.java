@@ -69,12 +69,12 @@ public final class ReplyEncoder {
     if (isResp3) {
       line(type, text);
     } else {
-      write(Reply.of(text));
+      sized('$', LineText.encode(text));
     }
   }
 
   private void line(char type, String text) {
-    add((type + text + "\r\n").getBytes(UTF_8));
+    add(LineText.encode(type + text + "\r\n"));
   }
 
   private void add(byte[] part) {

@@ -25,6 +25,11 @@ public sealed interface Cell permits StoredCell, DraftCell, LegacyDraft {
   /** In an atomic step, returns whether this string is absent because its key has another type. */
   boolean isOfOtherType();
 
+  /** Returns whether {@link #set} replaces a hash or set of the same name. */
+  default boolean replacesOtherType() {
+    return false;
+  }
+
   void set(Value value);
 
   /**

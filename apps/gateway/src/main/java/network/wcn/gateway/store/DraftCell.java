@@ -33,6 +33,11 @@ record DraftCell(RecordDraft record, Optional<MapDraft> replaced) implements Cel
   }
 
   @Override
+  public boolean replacesOtherType() {
+    return replaced.isPresent();
+  }
+
+  @Override
   public void set(Value value) {
     if (isOfOtherType()) {
       replaced.orElseThrow().delete();

@@ -2,23 +2,30 @@ package network.wcn.gateway.store;
 
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import network.wcn.client.Change;
 import network.wcn.domain.draft.KeyVersion;
+import network.wcn.domain.draft.StepTime;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
 
 /**
  * A cell in memory, between the read and the compare-and-set of one record. It is used in networks
  * without atomic keys.
  */
 public final class LegacyDraft implements Cell {
+  private final Optional<RecordKey> key;
   private final Optional<LiveRecord> read;
   private final boolean isHash;
   private final long nowUnixMillis;
   private Optional<Value> value;
   private boolean isWritten;
 
-  LegacyDraft(Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
+  /** {@code key} is empty for a step that may use no record. */
+  LegacyDraft(
+      Optional<RecordKey> key, Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
+    this.key = key;
     this.read = read;
     this.isHash = isHash;
     this.value = read.map(Value::of);
@@ -27,6 +34,10 @@ public final class LegacyDraft implements Cell {
 
   long nowUnixMillis() {
     return nowUnixMillis;
+  }
+
+  long unixMicrosOf(StepTime script, LongSupplier clock) {
+    return key.isPresent() ? script.on(key.get(), read, clock) : script.withoutKey(clock);
   }
 
   Optional<KeyVersion> versionRead() {

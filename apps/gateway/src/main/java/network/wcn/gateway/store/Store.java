@@ -6,11 +6,13 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
@@ -18,6 +20,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.StepTime;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
@@ -76,7 +79,7 @@ public final class Store {
   private record Network(Records records) implements Scope {}
 
   /** An atomic step on one key. */
-  private record OneKey(KeyDraft draft) implements Scope {}
+  private record OneKey(KeyDraft draft, RandomGenerator random) implements Scope {}
 
   /** A compare-and-set of one string, in a network without atomic keys. */
   private record OneString(LegacyDraft draft) implements Scope {}
@@ -84,6 +87,7 @@ public final class Store {
   /**
    * What all commands of a user share.
    *
+   * @param stepClock follows the replicas' time, which can differ from that of {@code ownClock}
    * @param hadAtomicKeys the last result of {@link Records#hasAtomicKeys}, which may block until a
    *     node has responded
    */
@@ -92,6 +96,8 @@ public final class Store {
       Records nearestRecords,
       Options options,
       InstantSource clock,
+      UniqueClock ownClock,
+      UniqueClock stepClock,
       ScanCursors cursors,
       KeyCounts counts,
       AtomicBoolean hadAtomicKeys,
@@ -99,6 +105,7 @@ public final class Store {
 
   private final Shared shared;
   private final Database database;
+  private final long seed;
   private final LongConsumer reserve;
   private final Scope scope;
 
@@ -110,18 +117,22 @@ public final class Store {
             options.hasNearestReads ? records.nearest() : records,
             options,
             clock,
+            new UniqueClock(clock),
+            new UniqueClock(clock),
             new ScanCursors(),
             new KeyCounts(records, clock),
             new AtomicBoolean(),
             new AtomicBoolean()),
         Database.FIRST,
+        /* seed= */ 0,
         _ -> {},
         new Network(records));
   }
 
-  private Store(Shared shared, Database database, LongConsumer reserve, Scope scope) {
+  private Store(Shared shared, Database database, long seed, LongConsumer reserve, Scope scope) {
     this.shared = shared;
     this.database = database;
+    this.seed = seed;
     this.reserve = reserve;
     this.scope = scope;
   }
@@ -133,11 +144,25 @@ public final class Store {
 
   /** Returns the store for a read of a {@code READONLY} connection. */
   public Store withNearestReads() {
-    return new Store(shared, database, reserve, new Network(shared.nearestRecords));
+    return new Store(shared, database, seed, reserve, new Network(shared.nearestRecords));
+  }
+
+  /** Returns the store for one command, whose random numbers all derive from {@code ofCommand}. */
+  public Store withSeed(long ofCommand) {
+    return new Store(shared, database, ofCommand, reserve, scope);
+  }
+
+  public long seed() {
+    return seed;
+  }
+
+  /** Returns random numbers that are the same in each run of an atomic step. */
+  public RandomGenerator random() {
+    return scope instanceof OneKey(_, RandomGenerator random) ? random : new SplittableRandom(seed);
   }
 
   public Store in(Database selected) {
-    return new Store(shared, selected, reserve, scope);
+    return new Store(shared, selected, seed, reserve, scope);
   }
 
   /**
@@ -145,22 +170,29 @@ public final class Store {
    * meter}.
    */
   public Store metered(LongConsumer meter) {
-    return new Store(shared, database, meter, scope);
+    return new Store(shared, database, seed, meter, scope);
   }
 
   /**
-   * Returns a non-blocking store over the draft of one key. The caller charges the final reply's
-   * memory.
+   * Returns a non-blocking store over the draft of one key. It charges no memory until it is {@link
+   * #metered}.
    */
   public Store inStep(KeyDraft draft) {
-    return new Store(shared, database, _ -> {}, new OneKey(draft));
+    return new Store(
+        shared, database, seed, _ -> {}, new OneKey(draft, new SplittableRandom(seed)));
   }
 
   /**
    * Returns a non-blocking store over the draft of one string, for a network without atomic keys.
    */
   public Store inLegacyStep(LegacyDraft string) {
-    return new Store(shared, database, reserve, new OneString(string));
+    return new Store(shared, database, seed, reserve, new OneString(string));
+  }
+
+  /** Returns a non-blocking store for a transaction that uses no key. */
+  public Store inStepWithoutKey() {
+    return inLegacyStep(
+        new LegacyDraft(Optional.empty(), Optional.empty(), /* isHash= */ false, nowUnixMillis()));
   }
 
   /** Returns the draft that was passed to {@link #inLegacyStep}, or empty for any other store. */
@@ -172,19 +204,19 @@ public final class Store {
     return !(scope instanceof Network);
   }
 
-  /** Returns whether {@link #read} and {@link #update} are atomic. */
-  public boolean hasAtomicKeys() {
+  /** Returns the mode of this step, or else of the network, which changes when it is finalized. */
+  public KeyMode mode() {
     if (isInStep()) {
-      return scope instanceof OneKey;
+      return scope instanceof OneKey ? AtomicMode.INSTANCE : LegacyMode.INSTANCE;
     }
     boolean hasAtomicKeys = records().hasAtomicKeys();
     shared.hadAtomicKeys.set(hasAtomicKeys);
-    return hasAtomicKeys;
+    return hasAtomicKeys ? AtomicMode.INSTANCE : LegacyMode.INSTANCE;
   }
 
   /** Returns whether the network is already known to have atomic keys. Never blocks. */
   public boolean isKnownToHaveAtomicKeys() {
-    return shared.hadAtomicKeys.get() && hasAtomicKeys();
+    return shared.hadAtomicKeys.get() && mode().coversWholeKeys();
   }
 
   public boolean hasLinearizableStrings() {
@@ -193,23 +225,19 @@ public final class Store {
 
   /** Runs {@code steps} on a snapshot of {@code key}, if the network has atomic keys. */
   public <T> T read(Bytes key, Wanted wanted, Function<Store, T> steps) {
-    return beginsStep(wanted)
-        ? readAt(location(key), wanted, draft -> steps.apply(inStep(draft)))
-        : steps.apply(this);
+    return isInStep() ? continueStep(wanted, steps) : mode().read(this, key, wanted, steps);
   }
 
   /** Runs {@code steps} as one atomic update of {@code key}, if the network has atomic keys. */
   public <T> T update(Bytes key, Wanted wanted, Function<Store, T> steps) {
-    return beginsStep(wanted)
-        ? updateAt(location(key), wanted, draft -> steps.apply(inStep(draft)))
-        : steps.apply(this);
+    return isInStep() ? continueStep(wanted, steps) : mode().update(this, key, wanted, steps);
   }
 
-  private boolean beginsStep(Wanted wanted) {
-    if (scope instanceof OneKey(KeyDraft draft)) {
+  private <T> T continueStep(Wanted wanted, Function<Store, T> steps) {
+    if (scope instanceof OneKey(KeyDraft draft, _)) {
       draft.map().load(wanted.fields());
     }
-    return !isInStep() && hasAtomicKeys();
+    return steps.apply(this);
   }
 
   /** Runs {@code steps} on a snapshot of a stored key, as returned by {@link #location}. */
@@ -247,15 +275,13 @@ public final class Store {
     return hasLinearizableStrings() ? update(key, Wanted.NOTHING, write) : write.apply(this);
   }
 
-  /**
-   * Charges the memory of a reply from {@link #read} or {@link #update}, unless it was charged
-   * while it was built.
-   */
-  public Reply chargeReply(Reply reply) {
-    if (!isInStep() && hasAtomicKeys()) {
-      reserve.accept(Reply.heapBytes(reply));
-    }
-    return reply;
+  /** Returns an estimate of the memory that the draft of this step holds. */
+  public long draftBytes() {
+    return switch (scope) {
+      case Network _ -> 0;
+      case OneKey(KeyDraft draft, _) -> draft.heapBytes();
+      case OneString(LegacyDraft draft) -> draft.bytes().map(Bytes::size).orElse(0);
+    };
   }
 
   /** Charges memory that the reply holds. */
@@ -293,8 +319,23 @@ public final class Store {
   public long nowUnixMillis() {
     return switch (scope) {
       case Network _ -> shared.clock.millis();
-      case OneKey(KeyDraft draft) -> draft.nowUnixMillis();
+      case OneKey(KeyDraft draft, _) -> draft.nowUnixMillis();
       case OneString(LegacyDraft draft) -> draft.nowUnixMillis();
+    };
+  }
+
+  /** Returns the time for a {@code TIME} command, which is later with each call. */
+  public long nextUnixMicros() {
+    return shared.ownClock.nextUnixMicros();
+  }
+
+  /** Returns the time of a script that runs on this store. */
+  public long unixMicrosOf(StepTime script) {
+    return switch (scope) {
+      case Network _ -> script.withoutKey(this::nextUnixMicros);
+      case OneKey(KeyDraft draft, _) ->
+          script.on(draft, () -> shared.stepClock.nextUnixMicrosNear(draft.nowUnixMillis()));
+      case OneString(LegacyDraft draft) -> draft.unixMicrosOf(script, this::nextUnixMicros);
     };
   }
 
@@ -302,7 +343,7 @@ public final class Store {
     return switch (scope) {
       case Network _ ->
           new LegacyKey(this, storedString(key), Optional.of(new LegacyHash(this, location(key))));
-      case OneKey(KeyDraft draft) -> new DraftKey(draft);
+      case OneKey(KeyDraft draft, _) -> new DraftKey(draft);
       case OneString(LegacyDraft draft) -> new LegacyKey(this, draft, Optional.empty());
     };
   }
@@ -310,7 +351,7 @@ public final class Store {
   public Cell string(Bytes key) {
     return switch (scope) {
       case Network _ -> storedString(key);
-      case OneKey(KeyDraft draft) ->
+      case OneKey(KeyDraft draft, _) ->
           new DraftCell(draft.single(), Optional.of(draft.map()).filter(_ -> !separatesTypes()));
       case OneString(LegacyDraft draft) -> draft;
     };
@@ -337,14 +378,14 @@ public final class Store {
   }
 
   public Hash hash(Bytes key) {
-    return scope instanceof OneKey(KeyDraft draft)
+    return scope instanceof OneKey(KeyDraft draft, _)
         ? checkedMap(draft, /* isSet= */ false)
         : new LegacyHash(this, location(key));
   }
 
   /** Returns the command's key as a set. Sets are available only inside an atomic step. */
   public DraftHash set(Arguments arguments) {
-    if (scope instanceof OneKey(KeyDraft draft)) {
+    if (scope instanceof OneKey(KeyDraft draft, _)) {
       return checkedMap(draft, /* isSet= */ true);
     }
     throw Unsupported.NO_ATOMIC_KEYS.refusal(arguments.name());

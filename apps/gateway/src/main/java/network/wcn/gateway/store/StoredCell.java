@@ -50,7 +50,8 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
 
   /** Reads the cell into an in-memory draft. */
   LegacyDraft draft() {
-    return new LegacyDraft(record.get(), /* isHash= */ false, store.nowUnixMillis());
+    return new LegacyDraft(
+        Optional.of(record.key()), record.get(), /* isHash= */ false, store.nowUnixMillis());
   }
 
   @Override
@@ -118,7 +119,11 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
               throw store.wrongType();
             }
             LegacyDraft draft =
-                new LegacyDraft(read, isMap && !store.separatesTypes(), store.nowUnixMillis());
+                new LegacyDraft(
+                    Optional.of(record.key()),
+                    read,
+                    isMap && !store.separatesTypes(),
+                    store.nowUnixMillis());
             result.set(Optional.of(steps.apply(draft)));
             return draft.change();
           });

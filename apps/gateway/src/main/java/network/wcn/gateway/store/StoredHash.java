@@ -9,13 +9,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.client.Pipeline;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.MapDraft;
-import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
@@ -32,14 +29,7 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
   public record Head(boolean isSet, Expiration expiration) {}
 
   public Head head() {
-    return store.hasAtomicKeys()
-        ? store.readAt(
-            stored, Wanted.NOTHING, key -> new Head(key.map().isSet(), key.map().expiration()))
-        : new Head(false, legacy().ownExpiration());
-  }
-
-  private LegacyHash legacy() {
-    return new LegacyHash(store, stored);
+    return store.mode().head(this);
   }
 
   Supplier<Boolean> exists(Pipeline call) {
@@ -104,33 +94,7 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
 
   /** Copies all fields with their TTLs into an empty hash. */
   public void copyTo(StoredHash other) {
-    if (!store.hasAtomicKeys()) {
-      legacy().copyTo(other.legacy());
-      return;
-    }
-    Head head = head();
-    forEachPage(read -> {
-      List<MapEntry> page = withOwnTtls(head, read);
-      other.update(
-          Wanted.fields(page.stream().map(MapEntry::field).toList()),
-          map -> {
-            page.forEach(entry -> copy(entry, head, map));
-            if (head.expiration.isExplicit() && !map.expiration().isExplicit()) {
-              map.expire(head.expiration);
-            }
-          });
-    });
-  }
-
-  private static void copy(MapEntry entry, Head head, MapDraft to) {
-    Expiration own = entry.record().expiration();
-    Expiration expiration =
-        own.equals(Expiration.NEVER) ? Expiration.ofDefault(head.expiration.unixSeconds()) : own;
-    if (head.isSet) {
-      to.addMember(entry.field(), expiration);
-    } else {
-      to.fieldWithOwnTtl(entry.field()).set(entry.record().value(), expiration);
-    }
+    store.mode().copy(this, other);
   }
 
   /**
@@ -145,7 +109,7 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
         entry -> !head.expiration.isLaterThan(entry.record().expiration());
     List<Bytes> capped = page.stream().filter(isCapped).map(MapEntry::field).toList();
     Map<Bytes, Expiration> own =
-        head.isSet || capped.isEmpty() || !store.hasAtomicKeys() ? Map.of() : ownTtlsOf(capped);
+        head.isSet || capped.isEmpty() ? Map.of() : store.mode().ownTtlsOf(this, capped);
     return page.stream()
         .map(entry ->
             isCapped.test(entry)
@@ -159,57 +123,16 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
         .toList();
   }
 
-  private Map<Bytes, Expiration> ownTtlsOf(List<Bytes> names) {
-    return store.readAt(
-        stored,
-        Wanted.fields(names),
-        key ->
-            names.stream()
-                .collect(
-                    Collectors.toMap(
-                        name -> name,
-                        name ->
-                            key.map()
-                                .fieldWithOwnTtl(name)
-                                .expiration()
-                                .orElse(Expiration.NEVER))));
-  }
-
   /**
    * Changes the TTL if the hash exists. Only then is {@code expiration} called, which may throw a
    * refusal.
    */
   public void expire(Supplier<Expiration> expiration) {
-    if (store.hasAtomicKeys()) {
-      update(
-          Wanted.SMALL_MAP,
-          map -> {
-            if (map.exists()) {
-              map.expire(expiration.get());
-            }
-          });
-    } else {
-      legacy().expire(expiration);
-    }
+    store.mode().expire(this, expiration);
   }
 
   /** Deletes all fields, also unreadable ones. */
   public void delete() {
-    if (store.hasAtomicKeys()) {
-      update(Wanted.SMALL_MAP, MapDraft::delete);
-    } else {
-      boolean _ = legacy().delete(/* withString= */ false);
-    }
-  }
-
-  private void update(Wanted wanted, Consumer<MapDraft> change) {
-    boolean _ =
-        store.updateAt(
-            stored,
-            wanted,
-            key -> {
-              change.accept(key.map());
-              return key.isChanged();
-            });
+    store.mode().delete(this);
   }
 }

@@ -51,10 +51,7 @@ public final class WatchedKey {
   }
 
   /** Runs a read of only this key, and notes in the same atomic step whether it has changed. */
-  public Reply read(Store current, Wanted wanted, Function<Store, Reply> read) {
-    if (!current.hasAtomicKeys()) {
-      return read.apply(current);
-    }
+  Reply readAndCheck(Store current, Wanted wanted, Function<Store, Reply> read) {
     try {
       Map.Entry<Boolean, Reply> seen =
           current.read(
@@ -67,7 +64,7 @@ public final class WatchedKey {
       if (!seen.getKey()) {
         wasSeenChanged = true;
       }
-      return current.chargeReply(seen.getValue());
+      return seen.getValue();
     } catch (KeyTooLargeException _) {
       return read.apply(current);
     }

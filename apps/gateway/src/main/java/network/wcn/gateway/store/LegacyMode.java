@@ -1,0 +1,99 @@
+package network.wcn.gateway.store;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.request.ErrorReplyException;
+import network.wcn.gateway.request.Unsupported;
+import network.wcn.gateway.resp.Reply;
+
+/** A network without atomic keys, where only one string or one field changes atomically. */
+enum LegacyMode implements KeyMode {
+  INSTANCE;
+
+  @Override
+  public boolean coversWholeKeys() {
+    return false;
+  }
+
+  @Override
+  public <T> T read(Store store, Bytes key, Wanted wanted, Function<Store, T> steps) {
+    return steps.apply(store);
+  }
+
+  @Override
+  public <T> T update(Store store, Bytes key, Wanted wanted, Function<Store, T> steps) {
+    return steps.apply(store);
+  }
+
+  @Override
+  public Optional<Reply> transact(
+      Store store, Bytes key, Wanted wanted, boolean hasHashCommand, Function<Store, Reply> steps) {
+    if (hasHashCommand || store.storedHash(key).exists()) {
+      return Optional.empty();
+    }
+    PeakMeter memory = new PeakMeter(store::reserve);
+    return Optional.of(
+        store
+            .storedString(key)
+            .compareAndSet(
+                draft -> steps.apply(store.metered(memory.newRun()).inLegacyStep(draft))));
+  }
+
+  @Override
+  public ErrorReplyException transactionRefusal() {
+    return Unsupported.NON_ATOMIC.refusalSaying(
+        "a transaction on a hash is not supported: %s (see docs/use/atomic-keys.md#requirements)"
+            .formatted(Unsupported.NO_ATOMIC_KEYS.reason()));
+  }
+
+  @Override
+  public Reply readWatched(
+      Store store, WatchedKey key, Wanted wanted, Function<Store, Reply> read) {
+    return read.apply(store);
+  }
+
+  @Override
+  public void checkTypeAfterMiss(Store store, Bytes key) {
+    store.hash(key).requireType();
+  }
+
+  @Override
+  public boolean isSet(StoredHash hash) {
+    return false;
+  }
+
+  @Override
+  public StoredHash.Head head(StoredHash hash) {
+    return new StoredHash.Head(/* isSet= */ false, legacy(hash).ownExpiration());
+  }
+
+  @Override
+  public Map<Bytes, Expiration> ownTtlsOf(StoredHash hash, List<Bytes> names) {
+    return Map.of();
+  }
+
+  @Override
+  public void copy(StoredHash from, StoredHash to) {
+    legacy(from).copyTo(legacy(to));
+  }
+
+  @Override
+  public void expire(StoredHash hash, Supplier<Expiration> expiration) {
+    legacy(hash).expire(expiration);
+  }
+
+  @Override
+  public void delete(StoredHash hash) {
+    boolean _ = legacy(hash).delete(/* withString= */ false);
+  }
+
+  private static LegacyHash legacy(StoredHash hash) {
+    return new LegacyHash(hash.store(), hash.stored());
+  }
+}
