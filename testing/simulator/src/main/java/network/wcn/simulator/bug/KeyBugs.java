@@ -63,7 +63,7 @@ final class KeyBugs {
               "MapState.of(view.header())"),
           bug(
               "aNewFieldEscapesTheTtlOfItsHash",
-              0,
+              1,
               "HeaderTtl",
               "List.of(covers, field.version())",
               "List.of(covers)"),
