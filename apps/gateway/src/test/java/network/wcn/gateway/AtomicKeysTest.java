@@ -79,6 +79,12 @@ class AtomicKeysTest {
   }
 
   @Test
+  void aTransactionFailsIfAReadAfterWatchHasSeenALargeHashThatWasDeleted() throws IOException {
+    aTransactionFailsIfAReadAfterWatchHasSeenAChangeThatWasUndone(
+        "DEL k", "HSET k " + fields(1_025), "HGET k f7", "$1", "DEL k");
+  }
+
+  @Test
   void aWatchedHashCanBeReadAfterItHasGrownTooLargeForOneStep() {
     var _ = send("WATCH h", "HSET h " + fields(1_025));
     assertThat(send("HGET h f7", "HLEN h")).containsExactly("$1", ":1025");

@@ -59,14 +59,28 @@ public final class WatchedKey {
               wanted.and(Wanted.VALUES),
               step ->
                   Map.entry(
-                      isUnchangedIn(step),
+                      fitsAndIsUnchangedIn(step),
                       ErrorReplyException.replyUnlessRefused(() -> read.apply(step))));
       if (!seen.getKey()) {
         wasSeenChanged = true;
       }
       return seen.getValue();
     } catch (KeyTooLargeException _) {
-      return read.apply(current);
+      Reply reply = read.apply(current);
+      if (!fitsAndIsUnchangedIn(current)) {
+        wasSeenChanged = true;
+      }
+      return reply;
+    }
+  }
+
+  /** The key fitted into one step at {@link #begin}, so it has changed if it no longer does. */
+  private boolean fitsAndIsUnchangedIn(Store current) {
+    try {
+      return isUnchangedIn(current);
+    } catch (KeyTooLargeException _) {
+      wasSeenChanged = true;
+      return false;
     }
   }
 }
