@@ -5,6 +5,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.StorageResponse;
 
 /**
  * The writes that a node could not pass on to its own database, and sends again when the database
@@ -44,6 +46,13 @@ public final class HintQueue<W> {
   /** Returns whether to keep hints for a database that has given this reply to a check-in. */
   public static boolean isNeeded(RepairReply reply) {
     return reply instanceof RepairReply.Status status && status.history().legacyPeerCount() > 0;
+  }
+
+  /**
+   * Returns whether a database has refused a write only for now, as it does while it shuts down.
+   */
+  public static boolean isTemporary(StorageResponse response) {
+    return response instanceof StorageResponse.Refused(Refusal refusal) && refusal.isNetwork();
   }
 
   /**

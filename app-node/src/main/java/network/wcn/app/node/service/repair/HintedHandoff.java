@@ -18,11 +18,12 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
- * Runs a node's {@link HintQueue}: buffers the writes that its database has not answered, and
- * replays them once the database answers a check-in again. No method blocks. Thread-safe.
+ * Runs a node's {@link HintQueue}: buffers the writes that its database has not answered or has put
+ * off, and replays them once the database answers a check-in again. No method blocks. Thread-safe.
  */
 public final class HintedHandoff implements OperatorLink.Interceptor {
   private static final int BATCH_SIZE = 64;
@@ -76,18 +77,35 @@ public final class HintedHandoff implements OperatorLink.Interceptor {
     return new OperatorLink.Listener() {
       @Override
       public void answered(Payload response) {
+        if (isPutOff(method, response)) {
+          keep();
+        }
         caller.answered(response);
       }
 
       @Override
       public void failed(ReplicaReply.Reason reason) {
+        keep();
+        caller.failed(reason);
+      }
+
+      private void keep() {
         Bytes encoded = request.encoded();
         enqueue(
             new Hint<>(
                 new Write(method, encoded), OVERHEAD_BYTES + (long) encoded.size(), sentNanos));
-        caller.failed(reason);
       }
     };
+  }
+
+  private static boolean isPutOff(RpcMethod method, Payload response) {
+    Bytes encoded = response.encoded();
+    try {
+      return !encoded.startsWith(DONE)
+          && HintQueue.isTemporary(StorageCodec.decodeResponse(method, encoded));
+    } catch (MalformedMessageException _) {
+      return false; // The coordinator reports it.
+    }
   }
 
   private synchronized void enqueue(Hint<Write> hint) {
@@ -147,6 +165,10 @@ public final class HintedHandoff implements OperatorLink.Interceptor {
           new OperatorLink.Listener() {
             @Override
             public void answered(Payload response) {
+              if (isPutOff(hint.write().method(), response)) {
+                failed(ReplicaReply.Reason.BROKEN);
+                return;
+              }
               (response.encoded().startsWith(DONE) ? delivered : dropped).increment();
               onCallEnded();
             }

@@ -15,6 +15,7 @@ import network.wcn.domain.Payload;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
@@ -54,6 +55,11 @@ class HintedHandoffTest {
   private void callWhileTheDatabaseIsDown(RpcMethod method) {
     database.setOpen(false);
     hints.onCheckIn(new RepairReply.Failed("it does not answer"));
+    call(method);
+    database.setOpen(true);
+  }
+
+  private void call(RpcMethod method) {
     link.call(
         method,
         REQUEST,
@@ -61,7 +67,7 @@ class HintedHandoffTest {
         new OperatorLink.Listener() {
           @Override
           public void answered(Payload response) {
-            throw new AssertionError("a hint is no acknowledgement");
+            assertThat(response.encoded()).as("a hint is no acknowledgement").isNotEqualTo(DONE);
           }
 
           @Override
@@ -69,7 +75,6 @@ class HintedHandoffTest {
             failures.add(reason);
           }
         });
-    database.setOpen(true);
   }
 
   @Test
@@ -100,6 +105,23 @@ class HintedHandoffTest {
     hints.onCheckIn(statusBeside(true));
 
     assertThat(database.calls()).hasSize(2);
+  }
+
+  @Test
+  void aWriteThatAClosingDatabaseRefusesIsKeptUntilItIsStored() {
+    Bytes closing =
+        StorageCodec.encodeResponse(StorageResponse.of(Refusal.network("the database is closing")));
+    hints.onCheckIn(statusBeside(true));
+    call(StorageMethod.SET);
+
+    database.calls().getLast().answer(closing);
+    hints.onCheckIn(statusBeside(true));
+    assertThat(database.calls()).hasSize(2);
+    database.calls().getLast().answer(closing);
+    hints.onCheckIn(statusBeside(true));
+    database.calls().getLast().answer(DONE);
+
+    assertThat(metrics.text()).contains("wcn_node_hints 0", "wcn_node_hints_delivered 1");
   }
 
   @Test
