@@ -248,6 +248,22 @@ class ClusterFollowingTest {
   }
 
   @Test
+  void aClientThatBootstrapsThroughAPrivateAddressUsesThoseOfThatOperatorAlone() {
+    network.show(view(ALICE, BOB));
+    InetSocketAddress first = PeerAddresses.parse("10.2.161.1", 3010);
+    InetSocketAddress second = PeerAddresses.parse("10.2.161.2", 3010);
+
+    try (WcnClient client =
+        builder()
+            .bootstrap(new ClientNode(Optional.empty(), peer(lastByte(ALICE) + 1), first))
+            .connect()) {
+      assertThat(client.dispatcher().openNodes())
+          .map(ClientNode::address)
+          .containsExactlyInAnyOrder(first, second, address(BOB, 1), address(BOB, 2));
+    }
+  }
+
+  @Test
   void anOperatorIsIgnoredWithoutAClusterKeyToo() {
     try (WcnClient client = builderOfEncryptedView().ignore(ALICE).connect()) {
       assertEquals(
@@ -303,7 +319,13 @@ class ClusterFollowingTest {
       List<NodeEndpoint> nodes = new ArrayList<>();
       for (int i = 1; i <= 2; i++) {
         Ipv4Address ip = Ipv4Address.parse("10.1." + letter + "." + i);
-        nodes.add(new NodeEndpoint(peer(letter + i), ip, Optional.empty(), 3010, 3011));
+        nodes.add(
+            new NodeEndpoint(
+                peer(letter + i),
+                ip,
+                Optional.of(Ipv4Address.parse("10.2." + letter + "." + i)),
+                3010,
+                3011));
       }
       return new NodeOperator(entry.id(), "operator", nodes, List.of());
     }

@@ -9,7 +9,7 @@ import network.wcn.domain.identity.PeerId;
  *
  * @param peerId the ID that the node proves when they connect; several nodes may share one
  * @param address for everyone, decrypted
- * @param privateAddress for the operator's own nodes and databases, decrypted, if it has one
+ * @param privateAddress for clients in the operator's own network, decrypted, if it has one
  * @param primaryPort UDP port of clients' and nodes' operations, 0 to 65,535
  * @param secondaryPort UDP port of bulk and metrics, 0 to 65,535
  * @see "docs/internals/contract.md#operator-data"

@@ -4,6 +4,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.key.ClusterKeyCheck;
 import network.wcn.domain.membership.key.ClusterKeyCheck.Verdict;
+import network.wcn.wire.identity.PeerAddresses;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.PrivateSettings;
 
@@ -44,7 +46,7 @@ public final class NodeSelection {
   private final ClientSettings settings;
   private final Optional<ContractDataReader> keyed;
   private final List<ClientNode> bootstrap;
-  private final List<InetAddress> addresses;
+  private final Set<Ipv4Address> reached;
   private boolean isKeyConfirmed;
   private boolean hasWarned;
   private boolean lackedPreferred;
@@ -76,7 +78,11 @@ public final class NodeSelection {
     this.settings = settings;
     this.keyed = keyed;
     this.bootstrap = bootstrap;
-    this.addresses = addresses;
+    this.reached =
+        addresses.stream()
+            .filter(Inet4Address.class::isInstance)
+            .map(address -> Ipv4Address.fromBytes(Bytes.of(address.getAddress())))
+            .collect(Collectors.toSet());
   }
 
   /** Returns whether the client needs a view: to find nodes, or to learn who runs them. */
@@ -111,11 +117,7 @@ public final class NodeSelection {
     if (isKeyConfirmed) {
       return Verdict.RIGHT;
     }
-    Set<Ipv4Address> reached =
-        addresses.stream()
-            .filter(Inet4Address.class::isInstance)
-            .map(address -> Ipv4Address.fromBytes(Bytes.of(address.getAddress())))
-            .collect(Collectors.toSet());
+
     Verdict verdict = ClusterKeyCheck.verdictOn(view, reader, reached);
     isKeyConfirmed = verdict == Verdict.RIGHT;
     if (!isKeyConfirmed && verdict != Verdict.WRONG && !hasWarned) {
@@ -132,15 +134,31 @@ public final class NodeSelection {
     List<ClientNode> nodes = new ArrayList<>();
     Map<PeerId, String> hostNames = PrivateSettings.in(view).hostNames();
     for (OperatorEntry entry : view.operatorSlots().stream().flatMap(Optional::stream).toList()) {
-      for (NodeEndpoint endpoint : keyed.orElse(WITHOUT_KEY).operator(entry).nodes()) {
+      List<NodeEndpoint> endpoints = keyed.orElse(WITHOUT_KEY).operator(entry).nodes();
+      boolean isInside = endpoints.stream().anyMatch(this::isBootstrapNodeAtPrivateAddress);
+      for (NodeEndpoint endpoint : endpoints) {
         if (endpoint.primaryPort() != 0) {
-          nodes.add(
-              new ClientNode(
-                  Optional.of(entry.id()), endpoint.peerId(), Addresses.of(endpoint, hostNames)));
+          InetSocketAddress address =
+              endpoint
+                  .privateAddress()
+                  .filter(unused -> isInside)
+                  .map(own -> PeerAddresses.of(own, endpoint.primaryPort()))
+                  .orElseGet(() -> Addresses.of(endpoint, hostNames));
+          nodes.add(new ClientNode(Optional.of(entry.id()), endpoint.peerId(), address));
         }
       }
     }
     return nodes;
+  }
+
+  /**
+   * Returns whether the client's settings show that it runs in the private network of this node's
+   * operator. Outside of it, the same private addresses belong to other machines, and are never
+   * dialled.
+   */
+  private boolean isBootstrapNodeAtPrivateAddress(NodeEndpoint node) {
+    return node.privateAddress().filter(reached::contains).isPresent()
+        && bootstrap.stream().map(ClientNode::peer).anyMatch(node.peerId()::equals);
   }
 
   private static ClientNode withOperator(ClientNode node, List<ClientNode> listed) {
