@@ -51,6 +51,23 @@ public final class FormatSwitch {
   }
 
   /**
+   * Returns why a replica refuses what a coordinator with another view has let through. A replica
+   * serves either notes or atomic steps, so once a majority has stored a header, no majority of the
+   * same operators reads a note.
+   */
+  public static Optional<Refusal> refusalAtReplica(Operation operation, NetworkReleases releases) {
+    boolean disagrees =
+        switch (operation) {
+          case Operation.OfKey unused -> !releases.hasAtomicKeys();
+          case Operation.GetExp unused -> releases.hasHeaderTtls() && usesTtlNote(operation);
+          default -> false;
+        };
+    return disagrees
+        ? Optional.of(Refusal.network("not all nodes have learned yet that a release is finalized"))
+        : Optional.empty();
+  }
+
+  /**
    * Returns whether a listing may have this key. A client checks an unsure key with a read, and its
    * listing would fail if that were refused. This leaves out only TTL notes.
    */
