@@ -283,6 +283,10 @@ class FuzzTest {
           if (!name.endsWith("_data")) {
             add("StorageCodec.decodeRequest", r -> StorageCodec.decodeRequest(method, r), requests);
             add(
+                "StorageCodec.keyStartsWith",
+                r -> StorageCodec.keyStartsWith(r, Bytes.utf8("k")),
+                requests);
+            add(
                 "StorageCodec.summarize",
                 r -> {
                   RequestSummary summary = StorageCodec.summarize(method, r);
@@ -464,8 +468,8 @@ class FuzzTest {
         DataTransferCodec::decodeItem,
         messages("write_data.request_item"));
     add(
-        "DataTransferCodec.isReportedEnd",
-        DataTransferCodec::isReportedEnd,
+        "DataTransferCodec.isMarked",
+        DataTransferCodec::isMarked,
         messages("write_data.request_item"));
     add(
         "DataTransferCodec.decodeOutcome",

@@ -1,10 +1,13 @@
 package network.wcn.domain.repair;
 
 import java.util.Optional;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -13,8 +16,10 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * @param nowUnixSeconds the time at which both replicas decide what has expired
  * @param gcHorizonSeconds either replica may have purged the tombstones that were a day old at this
  *     time
+ * @param hasOrigin whether either replica has recently copied data from the reference, which puts
+ *     its GC horizon into the future
  */
-record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds) {
+record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigin) {
   /** What a replica needs. */
   enum Need {
     NOTHING,
@@ -22,7 +27,8 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds) {
     MERGE,
     /**
      * The replica lacks an old value. It has either missed the write or purged the value's
-     * tombstone, and only a quorum read can tell which.
+     * tombstone, and only a quorum read can tell which. The same holds if the copies are
+     * {@linkplain ReferenceRecords#areDisputed disputed}.
      */
     VOTE
   }
@@ -61,9 +67,22 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds) {
     if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
       return Need.NOTHING;
     }
+    if (own.isPresent() && isDisputed(key, own.get(), merged)) {
+      return Need.VOTE;
+    }
     boolean mayBeDeleted =
         !hasValue && !isVerified && OldValues.isOldValue(merged.header(), ownHorizonSeconds);
     return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
+  }
+
+  private boolean isDisputed(RecordKey key, StoredRecord own, StoredRecord merged) {
+    boolean isOfClient =
+        key.namespace().equals(Namespace.SHARED)
+            || !key.namespace().operator().equals(OperatorId.ZERO);
+    return isOfClient
+        && !key.namespace().isVerified()
+        && !merged.header().expiration().isPast(nowUnixSeconds)
+        && ReferenceRecords.areDisputed(own, merged, hasOrigin);
   }
 
   /** Compares two copies, ignoring expired payloads, which replicas drop at different times. */

@@ -13,9 +13,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -85,11 +88,8 @@ public final class RepairSession {
 
   private static final int MAX_CONCURRENT_VOTES = 64;
 
-  /**
-   * An old value that only one side has. {@code peerRecord} is the peer's copy, or empty if only we
-   * have the value.
-   */
-  private record Dispute(RecordKey key, Optional<StoredRecord> peerRecord) {}
+  /** A copy that the other side may store only after a vote. */
+  private record Dispute(RecordKey key, StoredRecord record, boolean isOurs) {}
 
   private final Neighbours neighbours;
   private final int peer;
@@ -193,7 +193,11 @@ public final class RepairSession {
     peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
     repairRule =
         Optional.of(
-            new RecordRepair(now, Math.clamp(ownGcHorizonSeconds, peerGcHorizonSeconds, now)));
+            new RecordRepair(
+                now,
+                Math.clamp(ownGcHorizonSeconds, peerGcHorizonSeconds, now),
+                Math.max(ownGcHorizonSeconds, status.gcHorizonSeconds())
+                    > now + Retention.LEEWAY_SECONDS));
     remainingRange =
         Optional.of(neighbours.sharedWith(peer, scope))
             .filter(shards -> !shards.isEmpty())
@@ -308,7 +312,7 @@ public final class RepairSession {
       switch (repair.needOf(key, Optional.ofNullable(ours.get(key)), record, ownGcHorizonSeconds)) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
-        case VOTE -> disputes.add(new Dispute(key, Optional.of(record)));
+        case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ false));
       }
     });
     ours.forEach((key, record) -> {
@@ -317,7 +321,7 @@ public final class RepairSession {
         case NOTHING -> {}
         case MERGE ->
             isPeerConfirmed &= !OldValues.isPastTombstoneTtl(record.header().version(), now);
-        case VOTE -> disputes.add(new Dispute(key, Optional.empty()));
+        case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ true));
       }
     });
     return missed;
@@ -334,12 +338,13 @@ public final class RepairSession {
       if (!(response instanceof StorageResponse.Succeeded(Answer.Found(var found), var unused))) {
         hasFetchedAll = false;
         isPeerConfirmed = false;
-      } else if (found.isPresent()) {
-        dispute
-            .peerRecord()
-            .ifPresent(value -> missed.add(new RepairReply.Row(dispute.key(), value)));
-      } else if (dispute.peerRecord().isPresent()) {
-        // The value was deleted. The next session shows whether the peer has removed it.
+      } else if (dispute.isOurs) {
+        // The read could not replace our stale value yet, so the session has to be repeated.
+        hasFetchedAll &= found.isEmpty() || !isOutvoted(dispute.record, found);
+      } else if (!isOutvoted(dispute.record, found)) {
+        missed.add(new RepairReply.Row(dispute.key, dispute.record));
+      } else {
+        // The next session shows whether the read has corrected the peer's copy.
         isPeerConfirmed = false;
       }
     }
@@ -347,6 +352,15 @@ public final class RepairSession {
       disputes.clear(); // The remaining reads would fail for the same reason.
     }
     return store(missed);
+  }
+
+  private static boolean isOutvoted(StoredRecord record, Optional<LiveRecord> found) {
+    boolean isValue = record.header().kind() == PayloadKind.VALUE;
+    return found
+        .map(live ->
+            live.version().equals(record.header().version())
+                && !(isValue && live.value().equals(record.payload())))
+        .orElse(isValue);
   }
 
   private static Step peerFailure(RepairReply reply) {

@@ -25,7 +25,8 @@ public sealed interface ReplicaMetadata {
    *
    * @param header the record's header, if there is one
    * @param hiddenPayload what the answer leaves out. For {@link RequestTrailer.Detail#FULL} with
-   *     {@link RequestTrailer.Scope#ALL}, the value of a record that expired; for {@link
+   *     {@link RequestTrailer.Scope#ALL}, the value of a record that expired, or no bytes for a
+   *     live value that may have been copied from the reference; for {@link
    *     RequestTrailer.Detail#HEADERS}, the {@link #hash} of a live record's value, since two
    *     writes may carry one version
    */

@@ -42,6 +42,9 @@ public sealed interface Difference {
   static Difference between(
       Optional<StoredRecord> source, Optional<StoredRecord> copy, long nowUnixSeconds) {
     Optional<StoredRecord> live = source.filter(record -> record.isLive(nowUnixSeconds));
+    if (hasExpiredSince(source, copy, nowUnixSeconds)) {
+      return new Outdated(source.orElseThrow());
+    }
     if (live.isEmpty()) {
       return copy.filter(record -> record.isLive(nowUnixSeconds))
           .<Difference>map(record -> new Deleted(tombstoneFor(record)))
@@ -72,7 +75,8 @@ public sealed interface Difference {
         && copyRecord.get().header().version().isAfter(sourceHeader.version())) {
       return new None();
     }
-    if (sourceHeader.isLive(nowUnixSeconds)) {
+    if (sourceHeader.isLive(nowUnixSeconds)
+        || hasExpiredSince(source, copyRecord, nowUnixSeconds)) {
       return between(source, copyRecord, nowUnixSeconds);
     }
     boolean hasMissedDeletion =
@@ -88,6 +92,20 @@ public sealed interface Difference {
   /** Returns whether the copy has to be written to. */
   default boolean needsWrite() {
     return this instanceof Outdated || this instanceof Deleted;
+  }
+
+  /**
+   * Returns whether the source has a later, expired value. It may have missed a renewal, so a
+   * tombstone would delete the value on the other replicas too.
+   */
+  private static boolean hasExpiredSince(
+      Optional<StoredRecord> source, Optional<StoredRecord> copy, long nowUnixSeconds) {
+    return source.isPresent()
+        && copy.isPresent()
+        && copy.get().isLive(nowUnixSeconds)
+        && source.get().header().kind() == PayloadKind.VALUE
+        && !source.get().isLive(nowUnixSeconds)
+        && source.get().header().version().isAfter(copy.get().header().version());
   }
 
   private static StoredRecord tombstoneFor(StoredRecord record) {

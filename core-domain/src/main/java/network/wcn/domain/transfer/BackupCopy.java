@@ -57,12 +57,14 @@ public final class BackupCopy {
    * failed}.
    *
    * @param vouchedSeconds the time up to which the replica in a slot vouches for a shard's deletes
+   * @param mayLackTombstones whether a source runs the reference, or has recently copied from it
    */
   public static Optional<BackupCopy> of(
       Keyspace keyspace,
       ShardSet shards,
       Set<Integer> failed,
       ToLongBiFunction<Integer, ShardId> vouchedSeconds,
+      boolean mayLackTombstones,
       long nowUnixSeconds) {
     BackupCopy backup = new BackupCopy();
     for (ShardId shard : shards.stream().toList()) {
@@ -85,7 +87,10 @@ public final class BackupCopy {
       backup.copies.put(
           shard,
           new ShardCopy(
-              new TransferSchedule.Attempt(0, transfer, sourceSlots), vouched, nowUnixSeconds));
+              new TransferSchedule.Attempt(0, transfer, sourceSlots),
+              vouched,
+              mayLackTombstones,
+              nowUnixSeconds));
       for (int slot : sourceSlots) {
         backup.sources.computeIfAbsent(
             slot, unused -> shards.filter(each -> keyspace.replicas(each).contains(slot)));

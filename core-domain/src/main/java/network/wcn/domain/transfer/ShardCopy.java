@@ -39,7 +39,9 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * RepairReply.Status#vouchedSeconds vouches} for its time lacks it.
  *
  * <p>A source that may {@linkplain RepairReply#mayLackTombstones lack tombstones} cannot show that
- * a recent value was deleted. With such a source, the holders of all values are counted.
+ * a recent value was deleted. With such a source, the holders of all values are counted. It may
+ * also show a stale value with the version of a later TTL change. So if another replica has sent a
+ * different value with that version, the value itself needs a second holder.
  *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
  * second holder may have missed the TTL change that made it expire.
@@ -69,8 +71,8 @@ public final class ShardCopy {
   private final long nowUnixSeconds;
 
   /**
-   * The passes that had an old value, one bit each, by the hash of its key. A hash collision can
-   * only cause a value to be kept.
+   * The passes that had an old value, one bit each, by the hash of its key. With sources that may
+   * lack tombstones, that hash is also combined with the version, and with the value.
    */
   private final Map<Long, Integer> holdingPassesByKeyHash = new HashMap<>();
 
@@ -200,14 +202,12 @@ public final class ShardCopy {
     return switch (pass) {
       case Pass.Vote unused -> {
         if (isVotedOn) {
-          int unusedHolders = addHolder(pass, key);
+          boolean unusedVerdict = addVote(pass, key, record);
         }
         yield Optional.empty();
       }
       case Pass.Copy unused ->
-          !isVotedOn
-                  || hasEnoughHolders(addHolder(pass, key), header)
-                  || !header.isLive(nowUnixSeconds)
+          !isVotedOn || addVote(pass, key, record) || !header.isLive(nowUnixSeconds)
               ? Optional.of(record)
               : Optional.empty();
       case Pass.Sweep unused ->
@@ -223,9 +223,22 @@ public final class ShardCopy {
         : OldValues.isOldValue(header, nowUnixSeconds);
   }
 
-  /** Notes that {@code pass} has the value. Returns a bit mask of all passes that had it so far. */
-  private int addHolder(Pass pass, RecordKey key) {
-    return holdingPassesByKeyHash.merge(hash(key), bitOf(pass), (a, b) -> a | b);
+  /** Counts a replica's value, and returns whether it has enough holders by now. */
+  private boolean addVote(Pass pass, RecordKey key, StoredRecord record) {
+    long keyHash = hash(key);
+    boolean isKept = hasEnoughHolders(addHolder(pass, keyHash), record.header());
+    if (!mayLackTombstones || minHolders == 1) {
+      return isKept;
+    }
+    long valueHash = Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray());
+    int withVersion = addHolder(pass, keyHash ^ record.header().version().micros());
+    int withValue = addHolder(pass, keyHash ^ valueHash);
+    return isKept && (withVersion == bitOf(pass) || withValue != bitOf(pass));
+  }
+
+  /** Notes that {@code pass} has something. Returns a bit mask of all passes that had it so far. */
+  private int addHolder(Pass pass, long hash) {
+    return holdingPassesByKeyHash.merge(hash, bitOf(pass), (a, b) -> a | b);
   }
 
   /**

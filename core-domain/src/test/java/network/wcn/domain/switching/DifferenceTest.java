@@ -51,10 +51,10 @@ class DifferenceTest {
   }
 
   @Test
-  void aRecordThatWasDeletedOrMadeToExpireAtTheSourceIsDeleted() {
+  void aRecordThatWasDeletedAtTheSourceIsDeletedButOneThatExpiredCanStillBeRenewed() {
     StoredRecord expired = StoredRecord.value(Bytes.utf8("v"), new Expiration(NOW), version(5));
 
-    assertInstanceOf(Difference.Deleted.class, between(expired, value("v", 1)));
+    assertEquals(new Difference.Outdated(expired), between(expired, value("v", 1)));
     assertInstanceOf(
         Difference.Deleted.class, between(StoredRecord.tombstone(version(5)), value("v", 1)));
   }

@@ -35,7 +35,7 @@ class BackupCopyTest {
   }
 
   private static BackupCopy without(Integer... failed) {
-    return BackupCopy.of(THREE, SHARD, Set.of(failed), (_, _) -> 0, NOW).orElseThrow();
+    return BackupCopy.of(THREE, SHARD, Set.of(failed), (_, _) -> 0, false, NOW).orElseThrow();
   }
 
   @Test
@@ -63,7 +63,8 @@ class BackupCopyTest {
   @Test
   void aValueThatTheOtherReplicaVouchesToBeDeletedIsLeftOut() {
     BackupCopy copy =
-        BackupCopy.of(THREE, SHARD, Set.of(1), (slot, _) -> slot == 2 ? NOW : 0, NOW).orElseThrow();
+        BackupCopy.of(THREE, SHARD, Set.of(1), (slot, _) -> slot == 2 ? NOW : 0, false, NOW)
+            .orElseThrow();
 
     assertFalse(copy.shouldStore(0, KEY, value("deleted", 48)));
     assertTrue(copy.shouldStore(0, KEY, value("recent", 1)));
@@ -71,7 +72,8 @@ class BackupCopyTest {
 
   @Test
   void thereIsNoBackupWithoutAMajority() {
-    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), (_, _) -> 0, NOW));
+    assertEquals(
+        Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), (_, _) -> 0, false, NOW));
   }
 
   @Test
@@ -79,7 +81,7 @@ class BackupCopyTest {
     ShardSet part = BackupCopy.parts().getFirst();
     Keyspace four = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2, 3)), part);
     Map<Integer, ShardSet> sources =
-        BackupCopy.of(four, part, Set.of(), (_, _) -> 0, NOW).orElseThrow().sources();
+        BackupCopy.of(four, part, Set.of(), (_, _) -> 0, false, NOW).orElseThrow().sources();
     sources.forEach((slot, shards) -> assertTrue(four.holdsAll(slot, shards)));
     assertEquals(3 * part.count(), sources.values().stream().mapToInt(ShardSet::count).sum());
   }

@@ -1,5 +1,6 @@
 package network.wcn.domain.transfer;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
@@ -25,6 +27,7 @@ import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks what a database holds after a copy. Replicas are written as one letter each, ours first:
@@ -81,7 +84,7 @@ class ShardCopyTest {
     return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), vouched, NOW);
   }
 
-  private static boolean isCopiedFromTheReference(int... holders) {
+  private static ShardCopy copyFromTheReference() {
     List<Integer> sources = List.of(1, 2, 3, 4);
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.of(5), sources, Purpose.JOIN);
@@ -95,9 +98,31 @@ class ShardCopyTest {
             ViewFixture.view(ViewFixture.sixOperators()),
             NOW);
     assertTrue(copy.mayLackTombstones());
+    return copy;
+  }
+
+  private static boolean isCopiedFromTheReference(int... holders) {
+    ShardCopy copy = copyFromTheReference();
     return IntStream.of(holders)
         .mapToObj(slot -> copy.toStore(new ShardCopy.Pass.Copy(slot), KEY, valueAged(HOUR)))
         .anyMatch(Optional::isPresent);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void aStaleValueWithTheVersionOfATtlChangeIsNotCopiedFromOneReplica(int staleSlot) {
+    ShardCopy copy = copyFromTheReference();
+    StoredRecord right = valueAged(HOUR);
+    StoredRecord stale = new StoredRecord(right.header(), Bytes.utf8("zzz stale"));
+
+    assertThat(
+            Stream.of(1, 2, 3, 4)
+                .flatMap(slot ->
+                    copy
+                        .toStore(
+                            new ShardCopy.Pass.Copy(slot), KEY, slot == staleSlot ? stale : right)
+                        .stream()))
+        .containsOnly(right);
   }
 
   @Test

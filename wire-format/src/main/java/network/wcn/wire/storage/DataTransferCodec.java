@@ -121,21 +121,22 @@ public final class DataTransferCodec {
   }
 
   /**
-   * Returns the end marker of a {@code write_data} call from one of our nodes. Its trailer, which
-   * other implementations ignore, says that the node reports separately which shards are complete.
+   * Returns a frame of {@code write_data} with a trailer, which other implementations ignore. On
+   * the first frame, it says that all tombstones are real. On the end marker, it says that the node
+   * reports separately which shards are complete.
    */
-  public static Bytes encodeReportedEnd(DataItem.Done done) {
+  public static Bytes encodeMarkedItem(DataItem item) {
     return PostcardWriter.encode(out -> {
-      writeItem(out, done);
+      writeItem(out, item);
       Trailer.MAIN.write(out, Optional.of(Bytes.empty()), PostcardWriter::fixed);
     });
   }
 
-  /** Returns whether the end of a call was made by {@link #encodeReportedEnd}. */
-  public static boolean isReportedEnd(Bytes payload) {
+  /** Returns whether a frame was made by {@link #encodeMarkedItem}. */
+  public static boolean isMarked(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
-    return readItem(in) instanceof DataItem.Done
-        && Trailer.MAIN.read(in, unused -> true).isPresent();
+    DataItem unusedItem = readItem(in);
+    return Trailer.MAIN.read(in, unused -> true).isPresent();
   }
 
   public static DataItem decodeItem(Bytes payload) {

@@ -27,8 +27,8 @@ import network.wcn.wire.postcard.PostcardWriter;
  *   <tr><td>bare expiration</td><td>none</td><td>absent</td><td>expirationVersion</td></tr>
  * </table>
  *
- * <p>A record of the reference without payload counts as deleted, even if only its expiration was
- * changed.
+ * <p>A record of the reference without payload decodes as a tombstone, even if only its expiration
+ * was changed. See {@link network.wcn.domain.replica.ReferenceRecords} before you store one.
  *
  * @param payload the value, or nothing
  * @param expires when the record expires, seconds since the Unix epoch, unsigned 64 bits

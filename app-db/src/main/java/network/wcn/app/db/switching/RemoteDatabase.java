@@ -131,7 +131,8 @@ public final class RemoteDatabase implements CopyTarget, AutoCloseable {
   public void write(List<Merge> records) {
     try (FrameStream stream = open(StorageMethod.WRITE_DATA)) {
       for (Merge merge : records) {
-        stream.send(DataTransferCodec.encodeItem(DataItem.Frame.of(merge.key(), merge.incoming())));
+        stream.send(
+            DataTransferCodec.encodeMarkedItem(DataItem.Frame.of(merge.key(), merge.incoming())));
       }
       stream.send(DataTransferCodec.encodeItem(new DataItem.Done(records.size())));
       Bytes outcome = stream.receive().orElseThrow(() -> endedEarly(address));

@@ -132,7 +132,7 @@ final class MergedRecordRead {
    */
   private boolean resolve() {
     Optional<ReplicaState.Resolution> resolution =
-        ReferenceValueVote.applyMajority(states, context.quorum().primary())
+        ReferenceValueVote.applyMajority(states, context.quorum(), context.nowUnixSeconds())
             .flatMap(settled -> paused.resolve(settled, context.quorum()));
     resolution.ifPresent(decided -> {
       merged = decided.record();

@@ -22,10 +22,16 @@ import network.wcn.domain.replication.quorum.Quorum;
  * @param exact whether the reply had full metadata, with separate versions for the payload and the
  *     expiration. The reference implementation sends a single version, which is used for both, and
  *     does not report tombstones
+ * @param mayBeOfReference whether a TTL change may have raised the value's version, as it does in
+ *     the reference
  */
-record ReplicaState(Optional<StoredRecord> record, boolean exact) {
+record ReplicaState(Optional<StoredRecord> record, boolean exact, boolean mayBeOfReference) {
   /** A replica that has neither a record nor a tombstone. */
   static final ReplicaState NOTHING = new ReplicaState(Optional.empty(), /* exact= */ true);
+
+  ReplicaState(Optional<StoredRecord> record, boolean exact) {
+    this(record, exact, /* mayBeOfReference= */ !exact);
+  }
 
   /**
    * Converts the answer to a {@code get} or {@code hget} with full detail.
@@ -70,7 +76,11 @@ record ReplicaState(Optional<StoredRecord> record, boolean exact) {
       return Optional.of(withFullMetadata(new StoredRecord(header, Bytes.empty())));
     }
     return answer.isPresent()
-        ? Optional.of(withFullMetadata(new StoredRecord(header, answer.get().value())))
+        ? Optional.of(
+            new ReplicaState(
+                Optional.of(new StoredRecord(header, answer.get().value())),
+                /* exact= */ true,
+                /* mayBeOfReference= */ hiddenPayload.isPresent()))
         : hiddenPayload.map(payload -> withFullMetadata(new StoredRecord(header, payload)));
   }
 

@@ -114,8 +114,12 @@ final class PageBuilder implements FieldVisitor {
     }
   }
 
+  MapPage page() {
+    return new MapPage(entries, isTruncated);
+  }
+
   StorageResponse.Succeeded build() {
-    Answer answer = new Answer.Page(new MapPage(entries, isTruncated));
+    Answer answer = new Answer.Page(page());
     if (detail == null) {
       return new StorageResponse.Succeeded(answer, Optional.empty());
     }

@@ -9,13 +9,14 @@ import network.wcn.domain.operation.Operation;
  * @param maxEntries the limit on live fields in a page, and separately on deleted or expired ones
  * @param maxBytes the limit on a page's fields and values together; its first field may be larger
  * @param maxCounted the limit on fields, live or not, in one segment of a count
+ * @param maxWholeEntries the limit on live fields in {@link WholePages}; 0 for no such pages
  */
-public record PageLimits(int maxEntries, int maxBytes, int maxCounted) {
+public record PageLimits(int maxEntries, int maxBytes, int maxCounted, int maxWholeEntries) {
   /**
    * Sized so that a page fits into one frame with its headers, and a segment is counted in a
    * fraction of a second.
    */
-  public static final PageLimits DEFAULT = new PageLimits(10_000, 4 << 20, 50_000);
+  public static final PageLimits DEFAULT = new PageLimits(10_000, 4 << 20, 50_000, 100_000);
 
   /**
    * Checks the limits.
@@ -28,6 +29,11 @@ public record PageLimits(int maxEntries, int maxBytes, int maxCounted) {
           "a page holds at least one entry and byte, got %d entries, %d bytes, %d counted"
               .formatted(maxEntries, maxBytes, maxCounted));
     }
+  }
+
+  /** Creates limits that apply to every request alike. */
+  public PageLimits(int maxEntries, int maxBytes, int maxCounted) {
+    this(maxEntries, maxBytes, maxCounted, /* maxWholeEntries= */ 0);
   }
 
   /** Creates limits in which a segment of a count has as many fields as a page. */

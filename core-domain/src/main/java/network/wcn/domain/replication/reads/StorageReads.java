@@ -157,6 +157,14 @@ public record StorageReads(
             : Optional.empty();
     boolean wantsRetained =
         metadataToSend.isPresent() && metadataToSend.get().scope() == Scope.RETAINED;
+    if (requested.isEmpty()
+        && read instanceof Operation.HScan scan
+        && limits.maxWholeEntries() > 0) {
+      MapPage whole = readWholePage(scan, now);
+      if (!WholePages.isCut(scan, whole) && WholePages.fitsFrame(whole)) {
+        return StorageResponse.of(new Answer.Page(whole));
+      }
+    }
     if (!wantsRetained) {
       return answer(read, metadataToSend, now, now);
     }
@@ -244,9 +252,10 @@ public record StorageReads(
             stored.map(StoredRecord::header),
             stored
                 .filter(unused -> scope.showsExpiredValues())
+                .filter(record -> record.header().kind() == PayloadKind.VALUE)
                 .filter(record ->
-                    record.header().kind() == PayloadKind.VALUE && !record.isLive(nowUnixSeconds))
-                .map(StoredRecord::payload));
+                    !record.isLive(nowUnixSeconds) || mayLackTombstones(read, nowUnixSeconds))
+                .map(record -> record.isLive(nowUnixSeconds) ? Bytes.empty() : record.payload()));
     return new StorageResponse.Succeeded(answer, Optional.of(metadata));
   }
 
@@ -291,6 +300,13 @@ public record StorageReads(
         new PageBuilder(limits.entriesOf(hscan), limits, nowUnixSeconds, horizonSeconds, requested);
     visit(hscan.mapKey(), hscan.cursor(), page);
     return page.build();
+  }
+
+  private MapPage readWholePage(Operation.HScan scan, long now) {
+    PageLimits whole = WholePages.limits(limits);
+    PageBuilder builder = new PageBuilder(whole.entriesOf(scan), whole, now, now, Optional.empty());
+    visit(scan.mapKey(), scan.cursor(), builder);
+    return builder.page();
   }
 
   private void visit(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {

@@ -7,9 +7,14 @@ import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +72,56 @@ class ReferenceValueVoteTest {
 
     assertTrue(group.refusal().isNetwork());
     assertNothingIsLost();
+  }
+
+  @Test
+  void aStaleValueThatWasCopiedFromTheReferenceIsOutvotedAndReplacedAfterAnotherTtlChange() {
+    group.store(single(), value("acknowledged", 1), 1, 2, 3, 4);
+    group.store(single(), value("stale", 2), 0);
+    group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
+    group.justImported(0);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertEquals("acknowledged", group.replica(0).single.orElseThrow().payload().toUtf8());
+  }
+
+  @Test
+  void aTombstoneThatAnEarlierReleaseMadeOfATtlChangeIsOutvotedAndReplaced() {
+    RecordVersion anHourAgo = version(-3_600_000_000L);
+    Expiration expiration = NEW_EXPIRATION.header().expiration();
+    group.store(
+        single(),
+        StoredRecord.value(Bytes.utf8("acknowledged"), expiration, anHourAgo),
+        1,
+        2,
+        3,
+        4);
+    group.store(
+        single(),
+        new StoredRecord(
+            new RecordHeader(PayloadKind.TOMBSTONE, anHourAgo, expiration, anHourAgo),
+            Bytes.empty()),
+        0);
+    group.makePlain(1, 2, 3, 4);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertTrue(group.replica(0).single.orElseThrow().isLive(NOW));
+  }
+
+  @Test
+  void aTtlChangeDoesNotUndoADeleteThatAReplicaOfTheReferenceHasMissed() {
+    group.store(single(), value("stale", 1), 0, 1, 2, 3, 4);
+    group.store(single(), StoredRecord.tombstone(version(2)), 1, 2, 3, 4);
+    group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
+    group.makePlain(0);
+
+    get();
+
+    assertEquals(new Answer.Found(Optional.empty()), group.answer());
   }
 
   @Test

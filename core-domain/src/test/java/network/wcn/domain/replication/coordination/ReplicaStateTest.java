@@ -79,7 +79,7 @@ class ReplicaStateTest {
     Map<Integer, ReplicaState> heard =
         Map.of(0, ofReference("a"), 1, ofReference("b"), 2, ofReference("c"), 3, ofReference("d"));
 
-    assertEquals(Optional.of(heard), ReferenceValueVote.applyMajority(heard, FIVE));
+    assertEquals(Optional.of(heard), ReferenceValueVote.applyMajority(heard, FIVE, NOW));
   }
 
   @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -309,7 +310,8 @@ class StorageReadsTest {
     StoredRecord prolonged =
         LIVE.merge(StoredRecord.bareExpiration(new Expiration(NOW + DAY), secondsAgo(1)));
     store(prolonged);
-    assertEquals(ofRecord(prolonged, Optional.empty()), metadata(GET, Detail.FULL, Scope.ALL));
+    assertEquals(
+        ofRecord(prolonged, Optional.of(Bytes.empty())), metadata(GET, Detail.FULL, Scope.ALL));
   }
 
   @Test
@@ -360,5 +362,21 @@ class StorageReadsTest {
         StorageResponse.of(new Answer.Expires(Optional.of(ofMap))),
         new StorageReads(racing, limits, () -> missing, () -> false)
             .answerAt(GET_EXP, Optional.empty(), NOW * 1_000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"7, 7", "8, 3"})
+  void aCoordinatorOfTheReferenceGetsTheWholePageIfItFitsIntoAFrame(int megabytes, int returned) {
+    store(
+        Collections.nCopies(
+                megabytes, new StoredRecord(LIVE.header(), Bytes.wrap(new byte[1 << 20])))
+            .toArray(StoredRecord[]::new));
+
+    MapPage page =
+        ((Answer.Page) ((StorageResponse.Succeeded) answer(scan(100), Optional.empty())).answer())
+            .page();
+
+    assertEquals(returned, page.entries().size());
+    assertEquals(returned < megabytes, page.hasNext());
   }
 }

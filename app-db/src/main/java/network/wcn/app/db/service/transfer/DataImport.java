@@ -10,6 +10,7 @@ import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.storage.Merge;
 import network.wcn.wire.MalformedMessageException;
@@ -24,6 +25,10 @@ import network.wcn.wire.storage.DataTransferCodec;
  * since any sender would send it again. A forged record is skipped too, because otherwise a
  * Byzantine operator could stop every copy.
  *
+ * <p>A node of the reference passes on {@linkplain ReferenceRecords#isAmbiguousDelete ambiguous
+ * deletes}, which must not be stored. Our nodes mark their transfers, but before 0.8.0 only in the
+ * last frame. So the deletes of an unmarked transfer wait for its end.
+ *
  * <p>A full disk does not end the transfer, because later records may delete values. The database
  * stores what it can, and reports the lack of space at the end.
  *
@@ -33,6 +38,11 @@ final class DataImport {
   private static final int BATCH_FRAMES = 512;
   private static final int BATCH_BYTES = 2 << 20;
   private static final int MAX_BATCHES_IN_FLIGHT = 2;
+
+  /** Bounds the deletes that wait. An older node of ours that sends more is refused. */
+  private static final int MAX_WAITING_BYTES = 16 << 20;
+
+  private static final int HEAP_BYTES_PER_DELETE = 256;
 
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
@@ -62,6 +72,9 @@ final class DataImport {
     private int batchBytes;
     private long frameCount;
     private boolean lacksSpace;
+    private boolean isMarked;
+    private final List<Merge> waitingDeletes = new ArrayList<>();
+    private long waitingBytes;
     private final Queue<CompletableFuture<Optional<Refusal>>> inFlight = new ArrayDeque<>();
 
     Optional<Refusal> receive(FrameStream frames) {
@@ -74,6 +87,9 @@ final class DataImport {
         DataItem item;
         try {
           item = DataTransferCodec.decodeItem(payload.get());
+          if (frameCount == 0 || item instanceof DataItem.Done) {
+            isMarked = DataTransferCodec.isMarked(payload.get());
+          }
           if (item instanceof DataItem.Frame frame) {
             add(frame);
           }
@@ -82,7 +98,7 @@ final class DataImport {
               Refusal.internal("frame " + frameCount + " is damaged: " + malformed.getMessage()));
         }
         if (item instanceof DataItem.Done done) {
-          return end(done, payload.get());
+          return end(done);
         }
         if (batch.size() >= BATCH_FRAMES || batchBytes >= BATCH_BYTES) {
           Optional<Refusal> refusal = flush();
@@ -93,18 +109,25 @@ final class DataImport {
       }
     }
 
-    private Optional<Refusal> end(DataItem.Done done, Bytes payload) {
+    private Optional<Refusal> end(DataItem.Done done) {
       if (done.frameCount() != frameCount) {
         return Optional.of(
             Refusal.internal(
                 "Done announces %s frames, %s came"
                     .formatted(Long.toUnsignedString(done.frameCount()), frameCount)));
       }
+      if (isMarked) {
+        if (waitingBytes > MAX_WAITING_BYTES) {
+          return Optional.of(
+              Refusal.internal("this node must be upgraded to copy so many deletes"));
+        }
+        batch.addAll(waitingDeletes);
+      }
       Optional<Refusal> refusal = flush().or(() -> awaitAllBut(0));
       if (refusal.isEmpty() && lacksSpace) {
         return Optional.of(Refusal.diskFull());
       }
-      if (refusal.isEmpty() && !DataTransferCodec.isReportedEnd(payload)) {
+      if (refusal.isEmpty() && !isMarked) {
         listener.referenceTransferEnded();
       }
       return refusal;
@@ -114,8 +137,17 @@ final class DataImport {
       Optional<Merge> merge = frame.record().map(record -> new Merge(frame.recordKey(), record));
       frameCount++;
       // A frame with version 0 yields no record, because such a write never takes effect.
-      merge.filter(signatures::mayStore).ifPresent(batch::add);
+      merge.filter(signatures::mayStore).ifPresent(this::enqueue);
       batchBytes += frame.key().size() + frame.value().size();
+    }
+
+    private void enqueue(Merge merge) {
+      if (isMarked || !ReferenceRecords.isAmbiguousDelete(merge.incoming().header())) {
+        batch.add(merge);
+      } else if (waitingBytes <= MAX_WAITING_BYTES) {
+        waitingDeletes.add(merge);
+        waitingBytes += HEAP_BYTES_PER_DELETE + merge.key().sizeBytes();
+      }
     }
 
     /** Submits the current batch, once fewer than the maximum number of batches are in flight. */

@@ -48,6 +48,8 @@ import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
 import network.wcn.wire.storage.ShardPageCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that a database sends all records of some shards to another one, which stores them. */
 class BulkTransfersTest extends TransferFixture {
@@ -70,7 +72,7 @@ class BulkTransfersTest extends TransferFixture {
   }
 
   private Optional<Refusal> importing(List<DataItem> items) {
-    List<Bytes> frames = items.stream().map(DataTransferCodec::encodeItem).toList();
+    List<Bytes> frames = items.stream().map(DataTransferCodec::encodeMarkedItem).toList();
     QueuedFrames stream = serve(StorageMethod.WRITE_DATA, frames);
     assertTrue(stream.isFinished());
     assertEquals(1, stream.sent().size());
@@ -164,12 +166,31 @@ class BulkTransfersTest extends TransferFixture {
     DataImport imports = new DataImport(committer, new SignatureGuard(Metrics.none()), listener);
 
     imports.serve(
-        new QueuedFrames(List.of(DataTransferCodec.encodeReportedEnd(new DataItem.Done(0)))));
+        new QueuedFrames(List.of(DataTransferCodec.encodeMarkedItem(new DataItem.Done(0)))));
     imports.serve(new QueuedFrames(List.of(DataTransferCodec.encodeItem(new DataItem.Done(1)))));
     assertEquals(0, ended.get());
 
     imports.serve(new QueuedFrames(List.of(DataTransferCodec.encodeItem(new DataItem.Done(0)))));
     assertEquals(1, ended.get());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aDeleteIsStoredFromOurOlderNodesButNotFromThoseOfTheReference(boolean isOurs) {
+    DataItem delete = DataItem.Frame.of(FIELD, StoredRecord.tombstone(Samples.VERSION));
+    DataItem end = new DataItem.Done(1);
+
+    QueuedFrames stream =
+        serve(
+            StorageMethod.WRITE_DATA,
+            List.of(
+                DataTransferCodec.encodeItem(delete),
+                isOurs
+                    ? DataTransferCodec.encodeMarkedItem(end)
+                    : DataTransferCodec.encodeItem(end)));
+
+    assertEquals(Optional.empty(), DataTransferCodec.decodeOutcome(stream.sent().getFirst()));
+    assertEquals(isOurs, target.read(FIELD).isPresent());
   }
 
   @Test

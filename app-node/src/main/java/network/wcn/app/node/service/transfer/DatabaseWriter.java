@@ -74,13 +74,16 @@ final class DatabaseWriter implements AutoCloseable {
     return refusal.isEmpty();
   }
 
-  private static void send(FrameStream to, DataItem item) {
+  private void send(FrameStream to, DataItem item) {
     try {
       if (item instanceof DataItem.Done done) {
-        to.send(DataTransferCodec.encodeReportedEnd(done));
+        to.send(DataTransferCodec.encodeMarkedItem(done));
         to.finish();
       } else {
-        to.send(DataTransferCodec.encodeItem(item));
+        to.send(
+            recordCount == 0
+                ? DataTransferCodec.encodeMarkedItem(item)
+                : DataTransferCodec.encodeItem(item));
       }
     } catch (LinkException _) {
       // A database that refuses a transfer sends the reason before it closes the stream.

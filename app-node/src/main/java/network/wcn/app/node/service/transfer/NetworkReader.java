@@ -117,6 +117,7 @@ public final class NetworkReader implements AutoCloseable {
     Optional<BackupCopy> copy;
     do {
       Map<Integer, RepairReply> replies = statusesOf(view);
+      long now = WallClock.system().unixSeconds();
       copy =
           BackupCopy.of(
               view.primary(),
@@ -125,7 +126,8 @@ public final class NetworkReader implements AutoCloseable {
               (slot, shard) ->
                   RepairStatuses.vouchedSeconds(
                       Objects.requireNonNull(replies.get(slot)), view, shard),
-              WallClock.system().unixSeconds());
+              replies.values().stream().anyMatch(reply -> reply.mayLackTombstones(now)),
+              now);
     } while (copy.isPresent() && !tryCopy(view, copy.get(), receiver));
     return copy.isPresent();
   }

@@ -14,6 +14,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -108,7 +109,7 @@ final class ShardReader {
    */
   boolean holdsAny(ShardSet shards) throws MissedException {
     try (FrameStream stream = open()) {
-      request(stream, shards, /* isSelective= */ true);
+      boolean _ = request(stream, shards);
       while (true) {
         switch (next(stream)) {
           case ReadDataMessage.Item(DataItem.Frame frame)
@@ -134,7 +135,8 @@ final class ShardReader {
   }
 
   /**
-   * Hands all records of {@code shards} to {@code receiver}.
+   * Hands all records of {@code shards} to {@code receiver}, except the ambiguous deletes of the
+   * reference.
    *
    * @throws MissedException unless the source confirms that it has sent all records
    */
@@ -155,8 +157,15 @@ final class ShardReader {
   /** Reads the shards in one stream. Returns false if it gave up after skipping too many bytes. */
   private boolean readInOneCall(ShardSet shards, Receiver receiver) throws MissedException {
     try (FrameStream stream = open()) {
-      request(stream, shards, scope != Scope.ALL || shards.ranges().size() > 1);
-      return receive(stream, shards, receiver);
+      boolean isOfReference = !request(stream, shards);
+      return receive(
+          stream,
+          shards,
+          (frame, key, record) -> {
+            if (!(isOfReference && ReferenceRecords.isAmbiguousDelete(record.header()))) {
+              receiver.accept(frame, key, record);
+            }
+          });
     }
   }
 
@@ -165,9 +174,11 @@ final class ShardReader {
         source.open(StorageMethod.READ_DATA, Deadline.after(ticker, OPEN_TIMEOUT)));
   }
 
-  /** Asks for shards, and waits until the source has accepted. */
-  private void request(FrameStream stream, ShardSet shards, boolean isSelective)
-      throws MissedException {
+  /**
+   * Asks for shards, and waits until the source has accepted. Returns whether it can select shards,
+   * as only our databases can.
+   */
+  private boolean request(FrameStream stream, ShardSet shards) throws MissedException {
     ShardSet.Range span = spanOf(shards);
     stream.send(
         DataTransferCodec.encodeRequest(
@@ -175,17 +186,17 @@ final class ShardReader {
                 span.first().firstPosition(),
                 span.last().lastPosition(),
                 keyspaceVersion,
-                isSelective ? Optional.of(shards) : Optional.empty(),
+                Optional.of(shards),
                 scope == Scope.INCOMPLETE,
                 scope == Scope.VERIFIED)));
     stream.finish();
-    switch (next(stream)) {
-      case ReadDataMessage.Accepted _ -> {}
+    return switch (next(stream)) {
+      case ReadDataMessage.Accepted(boolean isSelective) -> isSelective;
       case ReadDataMessage.Refused(Refusal why) -> throw refused(why);
       case ReadDataMessage.Failed(Refusal why) -> throw failedMidway(why);
       case ReadDataMessage.Item _ ->
           throw new MissedException("it sent data before accepting the request", UNUSABLE);
-    }
+    };
   }
 
   private static ShardSet.Range spanOf(ShardSet shards) {

@@ -48,6 +48,8 @@ import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when shards from another operator count as copied, and when not. */
 class ShardCopierTest {
@@ -190,19 +192,39 @@ class ShardCopierTest {
     assertEquals(
         List.of(
             DataTransferCodec.encodeRequest(
-                new ReadDataRequest(8L << 48, (1L << 63) - 1, VERSION))),
+                new ReadDataRequest(8L << 48, (1L << 63) - 1, VERSION, Optional.of(SHARDS)))),
         source.sent());
     assertEquals(
-        Stream.concat(
-                RECORDS.stream().map(DataTransferCodec::encodeItem),
-                Stream.of(DataTransferCodec.encodeReportedEnd(new DataItem.Done(3))))
-            .toList(),
+        List.of(
+            DataTransferCodec.encodeMarkedItem(RECORDS.get(0)),
+            DataTransferCodec.encodeItem(RECORDS.get(1)),
+            DataTransferCodec.encodeItem(RECORDS.get(2)),
+            DataTransferCodec.encodeMarkedItem(new DataItem.Done(3))),
         database.sent());
     assertTrue(database.isFinished() && database.isClosed() && source.isClosed());
     assertEquals(3, fetcher.orElseThrow().records());
     assertEquals(
         RECORDS.stream().mapToLong(record -> record.key().size() + record.value().size()).sum(),
         fetcher.orElseThrow().bytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecordWithoutAValueIsADeleteOnlyIfOurDatabaseSendsIt(boolean isOurs) {
+    DataItem withoutValue =
+        DataItem.Frame.of(
+            RECORDS.getFirst().recordKey(), StoredRecord.tombstone(TestNetwork.VERSION));
+    QueuedFrames source =
+        sending(
+            DataTransferCodec.encodeMessage(new ReadDataMessage.Accepted(isOurs)),
+            item(withoutValue),
+            item(new DataItem.Done(1)));
+    QueuedFrames database = sending(STORED);
+
+    assertEquals(Optional.empty(), copy(source, database));
+
+    assertEquals(
+        isOurs, database.sent().contains(DataTransferCodec.encodeMarkedItem(withoutValue)));
   }
 
   /** Copies shards 3 and 5 from a source that cannot select them, and holds {@code records}. */
@@ -227,6 +249,15 @@ class ShardCopierTest {
         .toList();
   }
 
+  private static ReadDataRequest requestOfShard(int index) {
+    ShardId shard = new ShardId(index);
+    return new ReadDataRequest(
+        shard.firstPosition(),
+        shard.lastPosition(),
+        VERSION,
+        Optional.of(ODD.filter(shard::equals)));
+  }
+
   private static Bytes keyOf(int shard) {
     return keys(new ShardId(shard)::equals).findFirst().orElseThrow();
   }
@@ -240,8 +271,8 @@ class ShardCopierTest {
         requestsForOddShards(database, record(keyOf(4)), record(keyOf(5))));
     assertEquals(
         List.of(
-            DataTransferCodec.encodeItem(record(keyOf(5))),
-            DataTransferCodec.encodeReportedEnd(new DataItem.Done(1))),
+            DataTransferCodec.encodeMarkedItem(record(keyOf(5))),
+            DataTransferCodec.encodeMarkedItem(new DataItem.Done(1))),
         database.sent());
   }
 
@@ -252,8 +283,8 @@ class ShardCopierTest {
     assertEquals(
         List.of(
             new ReadDataRequest(3L << 48, (6L << 48) - 1, VERSION, Optional.of(ODD)),
-            new ReadDataRequest(3L << 48, (4L << 48) - 1, VERSION),
-            new ReadDataRequest(5L << 48, (6L << 48) - 1, VERSION)),
+            requestOfShard(3),
+            requestOfShard(5)),
         requestsForOddShards(sending(), large));
   }
 
