@@ -1,7 +1,6 @@
 package network.wcn.simulator;
 
 import static network.wcn.simulator.run.Guarantee.COMMANDS_MATCH_THE_MODEL;
-import static network.wcn.simulator.run.Guarantee.WRITES_ARE_DURABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -38,16 +37,10 @@ class KnownFailuresTest {
   }
 
   static final List<Known> KNOWN =
-      List.of(
-          ofCommands(341, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES),
-          ofPlain(270, Schedule.MIXED, WRITES_ARE_DURABLE, Hazard.TTL_CHANGES_BESIDE_REFERENCE));
+      List.of(ofCommands(341, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {
     return new Known(seed, Schedule.RANDOM, Workload.COMMANDS, broken, Set.of(hazards));
-  }
-
-  private static Known ofPlain(long seed, Schedule schedule, Guarantee broken, Hazard hazard) {
-    return new Known(seed, schedule, Workload.PLAIN, broken, Set.of(hazard));
   }
 
   @ParameterizedTest

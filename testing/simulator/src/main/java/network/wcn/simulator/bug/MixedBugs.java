@@ -2,6 +2,7 @@ package network.wcn.simulator.bug;
 
 import java.util.List;
 import network.wcn.simulator.MixedSimulation;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.World;
 
 /** Lists the {@link SeededBugs} that show while operators leave the reference implementation. */
@@ -31,7 +32,27 @@ final class MixedBugs {
               6,
               "CatchUp",
               "neighbours.haveQuorum(status::hasFetchedFrom)",
-              "true"));
+              "true"),
+          bug(
+                  "aTtlChangeOfTheReferenceIsCopiedAsADelete",
+                  0,
+                  "ReferenceRecords",
+                  "header.kind() == PayloadKind.TOMBSTONE",
+                  "false")
+              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
+          bug(
+                  "fullRepairSpreadsAStaleValueOfTheReference",
+                  0,
+                  "RecordRepair",
+                  "isDisputed(key, own.get(), merged)",
+                  "false")
+              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
+          bug(
+              "aShortPageEndsTheMapAtACoordinatorOfTheReference",
+              0,
+              "StorageReads",
+              "limits.maxWholeEntries() > 0",
+              "false"));
 
   private MixedBugs() {}
 

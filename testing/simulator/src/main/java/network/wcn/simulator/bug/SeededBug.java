@@ -39,6 +39,7 @@ import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
+import network.wcn.simulator.run.Thresholds;
 import network.wcn.simulator.world.World;
 
 /**
@@ -96,7 +97,16 @@ record SeededBug(
       case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings, Conditions.NONE);
       case COMBINED -> CombinedSimulation.run(seed, settings, Conditions.NONE);
       case KEYS -> KeySimulation.run(seed, settings, Conditions.ofCommands(seed, hazards));
-      case MIXED -> MixedSimulation.run(seed, settings, Conditions.NONE);
+      case MIXED ->
+          MixedSimulation.run(
+              seed,
+              settings,
+              new Conditions(
+                  /* runsCommands= */ false,
+                  hazards,
+                  Thresholds.DEFAULT,
+                  Set.of(),
+                  Conditions.Log.NONE));
       case WITH_OUTAGES -> OutageSimulation.run(seed, settings, Conditions.NONE);
     };
   }

@@ -89,6 +89,7 @@ final class Copies {
                 Set.of(),
                 (slot, shard) ->
                     world.operator(slot).database.gc.status().vouchedSeconds(view, shard),
+                /* mayLackTombstones= */ false,
                 world.clocks.unixSeconds())
             .orElseThrow();
     SimulatedDatabase restored = new SimulatedDatabase(world, /* runsReference= */ false);

@@ -26,7 +26,7 @@ public enum Hazard {
   /** A machine is suspended, and its monotonic clock stands still. */
   SUSPENDED_MACHINES(/* isKnownToFail= */ false),
   /** Clients change the TTLs of records that replicas of the reference hold. */
-  TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ true);
+  TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ false);
 
   private final boolean isKnownToFail;
 

@@ -25,12 +25,14 @@ public final class MixedWorkload {
   private final World world;
   private final SplittableRandom random;
   private final SerialClient client;
+  private final ReferenceClient viaReference;
   private int valueCount;
 
   public MixedWorkload(World world) {
     this.world = world;
     this.random = world.splitRandom();
     this.client = new SerialClient(world);
+    this.viaReference = new ReferenceClient(world);
   }
 
   public List<RecordModel> records() {
@@ -43,6 +45,7 @@ public final class MixedWorkload {
 
   public void writeAll() {
     records().forEach(record -> write(record, newValue()));
+    viaReference.fillMap(new Expiration(nowUnixSeconds() + LONG_TTL_SECONDS));
   }
 
   /** Reads every record, which has to succeed. */
@@ -77,9 +80,14 @@ public final class MixedWorkload {
         }
         case 7, 8 -> {
           if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
-            record.certainState().filter(this::livesLong).ifPresent(old -> renew(record, old));
+            record
+                .certainState()
+                .filter(old -> livesLong(old) || old.equals(RecordModel.ABSENT))
+                .ifPresent(old -> renew(record, old));
           }
         }
+        case 9 -> viaReference.read(record);
+        case 10 -> viaReference.scanMap();
         default -> {}
       }
     }
@@ -97,10 +105,9 @@ public final class MixedWorkload {
   }
 
   private void renew(RecordModel record, State old) {
-    State next = new State(old.value(), new Expiration(nowUnixSeconds() + LONG_TTL_SECONDS));
-    ClientResult _ =
-        client.write(
-            record, next, new Operation.SetExp(record.key, next.expiration(), nextVersion(record)));
+    Expiration later = new Expiration(nowUnixSeconds() + LONG_TTL_SECONDS);
+    State next = old.equals(RecordModel.ABSENT) ? old : new State(old.value(), later);
+    send(record, next, new Operation.SetExp(record.key, later, nextVersion(record)));
   }
 
   private State newValue() {
@@ -110,8 +117,15 @@ public final class MixedWorkload {
   }
 
   private void write(RecordModel record, State next) {
-    ClientResult _ =
-        client.write(record, next, SerialClient.writeOf(record, next, nextVersion(record)));
+    send(record, next, SerialClient.writeOf(record, next, nextVersion(record)));
+  }
+
+  private void send(RecordModel record, State next, Operation write) {
+    if (random.nextBoolean()) {
+      viaReference.write(record, next, write);
+    } else {
+      ClientResult _ = client.write(record, next, write);
+    }
   }
 
   private void create(RecordModel record) {

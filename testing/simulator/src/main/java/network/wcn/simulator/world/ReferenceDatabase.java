@@ -2,11 +2,14 @@ package network.wcn.simulator.world;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -14,22 +17,28 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.domain.replication.handler.ReplicaStep;
+import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.wire.stored.StoredValue;
 
 /**
  * Models how a database of the reference implementation differs from ours. It ignores trailers,
  * keeps one version for the value and the expiration, purges records as soon as they are deleted or
- * expired, and refuses every write on a full disk.
+ * expired, and refuses every write on a full disk. {@code ReferenceModelTest} compares it with the
+ * real one.
  */
 final class ReferenceDatabase {
+  private static final PageLimits UNLIMITED = new PageLimits(Integer.MAX_VALUE, Integer.MAX_VALUE);
+
   private ReferenceDatabase() {}
 
   /** The reference's counterpart of our {@code ReplicaHandler}. */
   static ReplicaStep handle(StorageRequest message, StorageReads reads, long nowUnixSeconds) {
     return switch (message.operation()) {
       case Operation.Read read when !message.isExtension() ->
-          new ReplicaStep.Respond(reads.answer(read, Optional.empty(), nowUnixSeconds));
+          new ReplicaStep.Respond(
+              new StorageReads(reads.records(), UNLIMITED, reads.missing(), reads.isOverdue())
+                  .answer(read, Optional.empty(), nowUnixSeconds));
       case Operation.Write write ->
           write
               .incoming()
@@ -37,7 +46,7 @@ final class ReferenceDatabase {
                   new ReplicaStep.Commit(
                       new ReplicaRequest.Write(write, /* allowsLongLifetime= */ true),
                       write.recordKey(),
-                      record))
+                      write instanceof Operation.Del ? imported(record, nowUnixSeconds) : record))
               .orElse(new ReplicaStep.Respond(StorageResponse.of(Answer.Done.INSTANCE)));
       case Operation.Read _, Operation.Extension _ ->
           new ReplicaStep.Respond(ReplicaMessages.NOT_UNDERSTOOD);
@@ -66,19 +75,29 @@ final class ReferenceDatabase {
   }
 
   /**
-   * Returns a record as our servers decode it from the reference's stored form. That has a payload
-   * or none, whole seconds and one version, so a delete and a bare expiration look alike.
+   * Returns what a bulk transfer merges. Every record without a value is a delete, whose day counts
+   * from its arrival.
    */
-  static StoredRecord asReceived(StoredRecord record) {
+  static StoredRecord imported(StoredRecord record, long nowUnixSeconds) {
     RecordHeader header = record.header();
-    StoredValue stored =
-        new StoredValue(
-            Optional.of(record.payload()).filter(_ -> header.kind() == PayloadKind.VALUE),
-            header.expiration().unixSeconds(),
-            OptionalLong.of(header.version().micros()),
-            /* created= */ 0,
-            /* detail= */ 0);
-    return stored.record().orElseThrow();
+    if (header.kind() == PayloadKind.VALUE) {
+      return StoredRecord.value(record.payload(), header.expiration(), header.version());
+    }
+    Expiration inADay = new Expiration(nowUnixSeconds + Retention.TOMBSTONE_TTL_SECONDS);
+    return new StoredRecord(
+        new RecordHeader(PayloadKind.TOMBSTONE, header.version(), inADay, header.version()),
+        Bytes.empty());
+  }
+
+  /** Returns what is stored and sent, in which a delete and a bare expiration look alike. */
+  static StoredValue storedForm(StoredRecord record) {
+    RecordHeader header = record.header();
+    return new StoredValue(
+        Optional.of(record.payload()).filter(_ -> header.kind() == PayloadKind.VALUE),
+        header.expiration().unixSeconds(),
+        OptionalLong.of(header.version().micros()),
+        /* created= */ 0,
+        /* detail= */ 0);
   }
 
   /** Returns what a compaction leaves of a record. */

@@ -31,6 +31,7 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.replica.ReferenceOrigin;
+import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
@@ -112,10 +113,12 @@ public final class SimulatedDatabase {
             () -> world.after(world.conditions.thresholds().sweepDelayNanos(), this::sweep));
     this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
+    int pageEntries = world.conditions.thresholds().pageEntries();
     StorageReads reads =
         new StorageReads(
             store,
-            new PageLimits(world.conditions.thresholds().pageEntries(), PAGE_BYTES),
+            new PageLimits(
+                pageEntries, PAGE_BYTES, pageEntries, PageLimits.DEFAULT.maxWholeEntries()),
             () -> replica.unreadableShards(),
             /* isOverdue= */ () -> false,
             this::origin,
@@ -511,7 +514,11 @@ public final class SimulatedDatabase {
     boolean hasStoredAll = true;
     for (ExportedRecord copied : records) {
       if (SIGNATURES.mayStore(copied.key(), copied.record())) {
-        hasStoredAll &= write(copied.key(), copied.record());
+        StoredRecord record =
+            runsReference
+                ? ReferenceDatabase.imported(copied.record(), clock.unixSeconds())
+                : copied.record();
+        hasStoredAll &= write(copied.key(), record);
         store.sync();
       }
     }
@@ -530,16 +537,17 @@ public final class SimulatedDatabase {
   /** A record that is exported from one database to be loaded into another. */
   public record ExportedRecord(RecordKey key, StoredRecord record) {}
 
-  /** Returns the records whose keys match {@code filter}. */
+  /** Returns the records whose keys match {@code filter}, as far as our servers take them over. */
   public List<ExportedRecord> export(Predicate<RecordKey> filter) {
     return store.content().entrySet().stream()
         .filter(entry -> filter.test(entry.getKey()))
         .map(entry -> new ExportedRecord(entry.getKey(), asReceived(entry.getValue())))
+        .filter(sent -> !runsReference || !ReferenceRecords.isAmbiguousDelete(sent.record.header()))
         .toList();
   }
 
   private StoredRecord asReceived(StoredRecord record) {
-    return runsReference ? ReferenceDatabase.asReceived(record) : record;
+    return runsReference ? ReferenceDatabase.storedForm(record).record().orElseThrow() : record;
   }
 
   /**

@@ -3,6 +3,7 @@ package network.wcn.simulator.world;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import network.wcn.domain.auth.NodeRights;
 import network.wcn.domain.auth.RequestSummary;
@@ -19,6 +20,7 @@ import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.ViewSuccession;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -32,6 +34,7 @@ import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
@@ -362,7 +365,8 @@ public final class SimulatedNode {
     }
     Optional<Refusal> refusal =
         NodeRights.check(view, caller, RequestSummary.of(request), clock.unixNanos())
-            .or(() -> NodeRights.refusalInKeySpace(view, request));
+            .or(() -> NodeRights.refusalInKeySpace(view, request))
+            .or(() -> FormatSwitch.refusalAtReplica(request.operation(), view.releases()));
     if (refusal.isPresent()) {
       answer.accept(StorageResponse.of(refusal.get()));
       return;
@@ -476,6 +480,25 @@ public final class SimulatedNode {
         operation,
         world.readsAskAll() ? context.forRepair() : context,
         world.outdated.checking(slot, answer));
+  }
+
+  /** Coordinates an operation as a node of the reference would. No migration may be running. */
+  public void coordinateAsReference(Operation operation, Consumer<Optional<Answer>> answer) {
+    OptionalLong version = OptionalLong.of(view.contract().keyspaceVersion());
+    ReferenceCoordinator.Caller caller =
+        (replica, sent, whenEnded) ->
+            call(
+                replica,
+                new StorageRequest(sent, version, Optional.empty()),
+                world.nowNanos() + DEADLINE_NANOS,
+                reply ->
+                    whenEnded.accept(
+                        reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded succeeded)
+                            ? Optional.of(succeeded.answer())
+                            : Optional.empty()));
+    new ReferenceCoordinator(
+            operation, view.primaryReplicas(ShardId.of(operation.key())).slots(), caller, answer)
+        .begin();
   }
 
   /** Reads a record so that all replicas that lag are repaired. */
