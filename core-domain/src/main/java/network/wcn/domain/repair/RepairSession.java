@@ -358,7 +358,7 @@ public final class RepairSession {
     boolean isValue = record.header().kind() == PayloadKind.VALUE;
     return found
         .map(live ->
-            live.version().equals(record.header().version())
+            !record.header().version().isAfter(live.version())
                 && !(isValue && live.value().equals(record.payload())))
         .orElse(isValue);
   }

@@ -3,10 +3,14 @@ package network.wcn.domain.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceOrigin;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,5 +36,23 @@ class DisputedRecordsTest {
     assertThat(replicas.a.records).containsEntry(key, acknowledged);
     assertThat(replicas.b.records).containsEntry(key, acknowledged);
     assertThat(replicas.c.catchUp()).isNotEqualTo(CatchUp.COMPLETE);
+  }
+
+  @Test
+  void aLaterTtlChangeDoesNotLetTheOutvotedValueSpread() {
+    RecordKey key = ThreeReplicas.key(1);
+    StoredRecord written = replicas.value();
+    StoredRecord stale = new StoredRecord(replicas.value().header(), Bytes.utf8("stale"));
+    StoredRecord renewed =
+        written.merge(StoredRecord.bareExpiration(Expiration.NEVER, replicas.version()));
+    replicas.write(key, renewed);
+    replicas.c.records.put(key, stale);
+    replicas.c.origin = ReferenceOrigin.of(ShardSet.ALL, replicas.now);
+    replicas.c.gc.noteOrigin(replicas.c.origin, replicas.now);
+
+    replicas.settle();
+
+    assertThat(replicas.a.records).containsEntry(key, renewed);
+    assertThat(replicas.b.records).containsEntry(key, renewed);
   }
 }
