@@ -102,8 +102,12 @@ final class ReferencePages {
         ? copies.stream()
             .max(
                 Comparator.comparing(LiveRecord::version)
-                    .thenComparingInt(record -> Collections.frequency(copies, record)))
+                    .thenComparingLong(record -> holdersOf(record.value(), copies)))
         : Optional.empty();
+  }
+
+  private static long holdersOf(Bytes value, List<LiveRecord> copies) {
+    return copies.stream().filter(copy -> copy.value().equals(value)).count();
   }
 
   private int pagesCovering(Bytes field) {

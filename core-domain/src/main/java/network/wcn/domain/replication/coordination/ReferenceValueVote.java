@@ -1,6 +1,7 @@
 package network.wcn.domain.replication.coordination;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,8 @@ final class ReferenceValueVote {
   static Optional<Map<Integer, ReplicaState>> applyMajority(
       Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
     MajorityQuorum set = quorum.primary();
-    List<ReplicaState> newestStates = withGreatestVersion(replies);
+    Map<Integer, ReplicaState> renewed = withLatestTtlChange(replies);
+    List<ReplicaState> newestStates = withGreatestVersion(renewed);
     if (newestStates.stream().noneMatch(ReplicaState::mayBeOfReference)
         || newestStates.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {
       return Optional.of(replies);
@@ -56,9 +58,9 @@ final class ReferenceValueVote {
         // While a shard moves, the old set may have missed writes, so its vote is not made final.
         ReplicaState winner =
             quorum instanceof MajorityQuorum
-                ? overriding(candidate, newestStates, set, nowUnixSeconds)
+                ? overriding(candidate, newestStates, nowUnixSeconds)
                 : candidate;
-        Map<Integer, ReplicaState> settled = new LinkedHashMap<>(replies);
+        Map<Integer, ReplicaState> settled = new LinkedHashMap<>(renewed);
         settled.replaceAll((unused, state) ->
             newestStates.contains(state) && !valueOf(state).equals(valueOf(candidate))
                 ? winner
@@ -71,30 +73,71 @@ final class ReferenceValueVote {
   }
 
   /**
+   * Applies the latest TTL change to the values that lack it, but would win a merge. They may owe
+   * their version to an earlier TTL change, so they have to take part in the vote.
+   */
+  private static Map<Integer, ReplicaState> withLatestTtlChange(
+      Map<Integer, ReplicaState> replies) {
+    Optional<RecordHeader> latest =
+        withGreatestVersion(replies).stream()
+            .filter(ReplicaState::exact)
+            .map(ReferenceValueVote::headerOf)
+            .filter(header -> header.kind() != PayloadKind.NONE)
+            .max(Comparator.comparing(RecordHeader::payloadVersion));
+    if (latest.isEmpty()) {
+      return replies;
+    }
+    RecordHeader header = latest.get();
+    Map<Integer, ReplicaState> renewed = new LinkedHashMap<>(replies);
+    renewed.replaceAll((unused, state) ->
+        state.mayBeOfReference()
+                && versionOf(state).filter(header.version()::isAfter).isPresent()
+                && headerOf(state).payloadVersion().isAfter(header.payloadVersion())
+            ? new ReplicaState(
+                state.record().map(record -> withTtlOf(header, record)),
+                /* exact= */ true,
+                /* mayBeOfReference= */ true)
+            : state);
+    return renewed;
+  }
+
+  /**
    * Returns the majority's state as a write with which read repair can replace the outvoted copies.
    *
-   * <p>Some copies yield only to the next version. That is not used while the version is recent,
-   * because a client's write may still get it. Replies with lower versions may then also be from
-   * before the value was replaced.
+   * <p>Its value gets the version after theirs. A recent value is not overridden, because it may be
+   * a write in flight, which the other replicas would then acknowledge and ignore.
    */
   private static ReplicaState overriding(
-      ReplicaState majority,
-      List<ReplicaState> newestStates,
-      MajorityQuorum set,
-      long nowUnixSeconds) {
-    RecordHeader header = majority.record().orElseThrow().header();
-    boolean isRecent = header.version().unixSeconds() + Retention.LEEWAY_SECONDS >= nowUnixSeconds;
-    long newestHolders =
-        newestStates.stream().filter(state -> valueOf(state).equals(valueOf(majority))).count();
-    if (isRecent && newestHolders < set.required()) {
+      ReplicaState candidate, List<ReplicaState> newestStates, long nowUnixSeconds) {
+    ReplicaState majority =
+        newestStates.stream()
+            .filter(state -> state.exact() && valueOf(state).equals(valueOf(candidate)))
+            .max(Comparator.comparing(state -> headerOf(state).payloadVersion()))
+            .orElse(candidate);
+    RecordHeader header = headerOf(majority);
+    Optional<RecordVersion> outvoted =
+        newestStates.stream()
+            .filter(state -> !valueOf(state).equals(valueOf(majority)))
+            .map(state -> headerOf(state).payloadVersion())
+            .filter(version -> version.unixSeconds() + Retention.LEEWAY_SECONDS < nowUnixSeconds)
+            .max(RecordVersion::compareTo);
+    if (outvoted.isEmpty() || header.payloadVersion().isAfter(outvoted.get())) {
       return majority;
     }
-    RecordVersion next = new RecordVersion(header.version().micros() + (isRecent ? 0 : 1));
+    RecordVersion next = new RecordVersion(outvoted.get().micros() + 1);
     StoredRecord raised =
         valueOf(majority)
             .map(value -> StoredRecord.value(value, header.expiration(), next))
             .orElseGet(() -> StoredRecord.tombstone(next));
-    return new ReplicaState(Optional.of(raised), /* exact= */ true);
+    return new ReplicaState(Optional.of(withTtlOf(header, raised)), /* exact= */ true);
+  }
+
+  private static StoredRecord withTtlOf(RecordHeader header, StoredRecord record) {
+    return record.merge(StoredRecord.bareExpiration(header.expiration(), header.version()));
+  }
+
+  private static RecordHeader headerOf(ReplicaState state) {
+    return state.record().orElseThrow().header();
   }
 
   /** Returns the states that have the greatest version. */

@@ -12,8 +12,10 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
@@ -76,8 +78,8 @@ class ReferenceValueVoteTest {
 
   @Test
   void aStaleValueThatWasCopiedFromTheReferenceIsOutvotedAndReplacedAfterAnotherTtlChange() {
-    group.store(single(), value("acknowledged", 1), 1, 2, 3, 4);
-    group.store(single(), value("stale", 2), 0);
+    group.store(single(), value("acknowledged", -7_200_000_000L), 1, 2, 3, 4);
+    group.store(single(), value("stale", -3_600_000_000L), 0);
     group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
     group.justImported(0);
 
@@ -133,5 +135,90 @@ class ReferenceValueVoteTest {
 
     assertEquals("acknowledged", answer());
     assertNothingIsLost();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aVoteDoesNotUndoAWriteInFlightThatATtlChangeHasOvertaken(boolean isImported) {
+    group.store(single(), value("previous", 1), 0, 1, 2, 3, 4);
+    group.store(single(), value("acknowledged", 2), 0);
+    group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
+    if (isImported) {
+      group.justImported(0);
+    } else {
+      group.makePlain(0);
+    }
+
+    get();
+    group.store(single(), value("acknowledged", 2), 1, 2, 3, 4);
+
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aVoteDoesNotDeleteAFirstWriteInFlight() {
+    group.store(single(), value("acknowledged", 2), 0);
+    group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
+    group.makePlain(0);
+
+    get();
+    group.store(single(), value("acknowledged", 2), 1, 2, 3, 4);
+
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aStaleValueIsOutvotedBeforeASecondTtlChangeHasReachedIt() {
+    missWriteAndProlongOn(0, 1, 2, 3, 4);
+    group.store(single(), value("acknowledged", 2), 1);
+    group.store(
+        single(), StoredRecord.bareExpiration(new Expiration(NOW + 3_000), version(4)), 1, 2, 3, 4);
+    group.makePlain(0);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aDeletedValueIsOutvotedBeforeASecondTtlChangeHasReachedIt() {
+    group.store(single(), value("stale", 2), 0);
+    group.store(single(), StoredRecord.tombstone(version(1)).merge(NEW_EXPIRATION), 1, 2, 3, 4);
+    group.makePlain(0);
+
+    get();
+
+    assertEquals(new Answer.Found(Optional.empty()), group.answer());
+  }
+
+  @Test
+  void aMajorityThatLacksTheLatestTtlChangeKeepsItsValueAndGetsThatTtl() {
+    missWriteAndProlongOn(0, 1);
+    group.makePlain(2, 3, 4);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertEquals(
+        NEW_EXPIRATION.header().expiration(),
+        ((Answer.Found) group.answer()).record().orElseThrow().expiration());
+  }
+
+  @Test
+  void aPageCountsTheHoldersOfAValueWhateverTheirTtl() {
+    RecordKey field = ReplicaGroup.field("f");
+    group.store(field, value("stale", 1), 0, 1);
+    group.store(field, value("acknowledged", 2), 2, 3, 4);
+    group.store(field, NEW_EXPIRATION, 0, 1, 2, 3);
+    group.makePlain(0, 1, 2, 3, 4);
+
+    group.begin(
+        new Operation.HScan(new MapKey(field.namespace(), field.key()), 10, Optional.empty()));
+    group.settle();
+
+    assertEquals(
+        "acknowledged",
+        ((Answer.Page) group.answer()).page().entries().getFirst().record().value().toUtf8());
   }
 }
