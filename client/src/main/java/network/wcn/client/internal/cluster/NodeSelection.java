@@ -157,8 +157,15 @@ public final class NodeSelection {
    * dialled.
    */
   private boolean isBootstrapNodeAtPrivateAddress(NodeEndpoint node) {
-    return node.privateAddress().filter(reached::contains).isPresent()
-        && bootstrap.stream().map(ClientNode::peer).anyMatch(node.peerId()::equals);
+    Optional<InetSocketAddress> inner =
+        node.privateAddress()
+            .filter(reached::contains)
+            .map(own -> PeerAddresses.of(own, node.primaryPort()));
+    return inner.isPresent()
+        && bootstrap.stream()
+            .filter(given -> given.peer().equals(node.peerId()))
+            .anyMatch(
+                given -> given.address().isUnresolved() || given.address().equals(inner.get()));
   }
 
   private static ClientNode withOperator(ClientNode node, List<ClientNode> listed) {

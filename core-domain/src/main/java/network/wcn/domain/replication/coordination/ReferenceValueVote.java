@@ -105,7 +105,8 @@ final class ReferenceValueVote {
    * Returns the majority's state as a write with which read repair can replace the outvoted copies.
    *
    * <p>Its value gets the version after theirs. A recent value is not overridden, because it may be
-   * a write in flight, which the other replicas would then acknowledge and ignore.
+   * a write in flight, which the other replicas would then acknowledge and ignore. Nor is a value
+   * that the majority merely lacks, because no replica has shown a delete.
    */
   private static ReplicaState overriding(
       ReplicaState candidate, List<ReplicaState> newestStates, long nowUnixSeconds) {
@@ -121,7 +122,9 @@ final class ReferenceValueVote {
             .map(state -> headerOf(state).payloadVersion())
             .filter(version -> version.unixSeconds() + Retention.LEEWAY_SECONDS < nowUnixSeconds)
             .max(RecordVersion::compareTo);
-    if (outvoted.isEmpty() || header.payloadVersion().isAfter(outvoted.get())) {
+    if (outvoted.isEmpty()
+        || header.kind() == PayloadKind.NONE
+        || header.payloadVersion().isAfter(outvoted.get())) {
       return majority;
     }
     RecordVersion next = new RecordVersion(outvoted.get().micros() + 1);

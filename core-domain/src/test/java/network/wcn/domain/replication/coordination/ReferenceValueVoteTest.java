@@ -127,6 +127,24 @@ class ReferenceValueVoteTest {
   }
 
   @Test
+  void replicasThatHaveOnlyATtlChangeDeleteNoValue() {
+    long anHourAgo = -3_600_000_000L;
+    group.store(single(), ReplicaGroup.expired(Bytes.utf8("acknowledged"), anHourAgo), 0, 1, 2);
+    group.store(
+        single(),
+        StoredRecord.bareExpiration(new Expiration(NOW + 1_000), version(anHourAgo + 1)),
+        0,
+        1,
+        3,
+        4);
+    group.makePlain(0, 1, 2);
+
+    get();
+
+    assertTrue(group.replica(0).single.orElseThrow().isLive(NOW));
+  }
+
+  @Test
   void aDatabaseThatWasJustImportedTellsThatOnlyItsExpirationIsNew() {
     missWriteAndProlongOn(0);
     group.justImported(0, 1, 2, 3, 4);

@@ -39,7 +39,9 @@ final class DataImport {
   private static final int BATCH_BYTES = 2 << 20;
   private static final int MAX_BATCHES_IN_FLIGHT = 2;
 
-  /** Bounds the deletes that wait. An older node of ours that sends more is refused. */
+  /**
+   * Bounds the deletes that wait. An older node of ours that sends more has to repeat its transfer.
+   */
   private static final int MAX_WAITING_BYTES = 16 << 20;
 
   private static final int HEAP_BYTES_PER_DELETE = 256;
@@ -47,6 +49,11 @@ final class DataImport {
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
   private final RebuildListener listener;
+
+  /**
+   * Set once an older node of ours has sent too many deletes, until a node of the reference calls.
+   */
+  private volatile boolean servesOlderNode;
 
   DataImport(GroupCommitter committer, SignatureGuard signatures, RebuildListener listener) {
     this.signatures = signatures;
@@ -88,7 +95,9 @@ final class DataImport {
         try {
           item = DataTransferCodec.decodeItem(payload.get());
           if (frameCount == 0 || item instanceof DataItem.Done) {
-            isMarked = DataTransferCodec.isMarked(payload.get());
+            isMarked =
+                DataTransferCodec.isMarked(payload.get())
+                    || (servesOlderNode && item instanceof DataItem.Frame);
           }
           if (item instanceof DataItem.Frame frame) {
             add(frame);
@@ -118,10 +127,13 @@ final class DataImport {
       }
       if (isMarked) {
         if (waitingBytes > MAX_WAITING_BYTES) {
+          servesOlderNode = true;
           return Optional.of(
-              Refusal.internal("this node must be upgraded to copy so many deletes"));
+              Refusal.network("the transfer has to be repeated to store its deletes"));
         }
         batch.addAll(waitingDeletes);
+      } else {
+        servesOlderNode = false;
       }
       Optional<Refusal> refusal = flush().or(() -> awaitAllBut(0));
       if (refusal.isEmpty() && lacksSpace) {

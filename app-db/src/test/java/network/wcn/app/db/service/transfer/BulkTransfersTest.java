@@ -194,6 +194,24 @@ class BulkTransfersTest extends TransferFixture {
   }
 
   @Test
+  void anOlderNodeWithMoreDeletesThanCanWaitStoresThemAtItsSecondAttempt() {
+    RecordKey key = Samples.key("k".repeat(200));
+    List<Bytes> frames =
+        new ArrayList<>(
+            Collections.nCopies(
+                40_000,
+                DataTransferCodec.encodeItem(
+                    DataItem.Frame.of(key, StoredRecord.tombstone(Samples.VERSION)))));
+    frames.add(DataTransferCodec.encodeMarkedItem(new DataItem.Done(frames.size())));
+
+    for (boolean isStored : List.of(false, true)) {
+      Bytes outcome = serve(StorageMethod.WRITE_DATA, frames).sent().getFirst();
+      assertEquals(isStored, DataTransferCodec.decodeOutcome(outcome).isEmpty());
+      assertEquals(isStored, target.read(key).isPresent());
+    }
+  }
+
+  @Test
   void skippingEmptyRangesSkipsNoRecord() {
     fillSource(200);
     ShardSet even = ShardSet.ALL.filter(shard -> shard.index() % 2 == 0);
