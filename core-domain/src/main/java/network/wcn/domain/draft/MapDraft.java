@@ -80,13 +80,16 @@ public final class MapDraft {
     this.notes = new NoteConversion(draft);
   }
 
-  /** Returns an action that restores the current state of the header. */
+  /** Returns an action that restores the current header and capped fields. */
   Runnable savepoint() {
     Optional<HeaderState> savedHeader = headerState;
     boolean wasChanged = isChanged;
+    List<Bytes> savedCapped = List.copyOf(cappedFields);
     return () -> {
       headerState = savedHeader;
       isChanged = wasChanged;
+      cappedFields.clear();
+      cappedFields.addAll(savedCapped);
     };
   }
 

@@ -6,11 +6,19 @@ import static network.wcn.domain.client.update.Examples.names;
 import static network.wcn.domain.client.update.Examples.step;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftLimits;
+import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.TimeToLive;
 import org.junit.jupiter.api.Test;
 
 class CombinedStepsTest {
@@ -39,5 +47,29 @@ class CombinedStepsTest {
     var other = new CombinedSteps.Step(Wanted.NOTHING, new OtherCodec(), SET_IF_ABSENT);
 
     assertEquals(1, combined(plain, other, plain).count());
+  }
+
+  @Test
+  void aFailedStepDoesNotChangeWhichFieldsKeepTheirOwnTtl() {
+    Expiration sooner = Expiration.ofUnixMillis(Examples.NOW.unixMillis() + 10_500);
+    Expiration later = Expiration.ofUnixMillis(Examples.NOW.unixMillis() + 90_500);
+    Bytes name = Examples.name(0);
+    List<Consumer<KeyDraft>> functions =
+        List.of(
+            draft -> draft.map().fieldWithOwnTtl(name).set(Examples.ONE, later),
+            draft -> {
+              draft.map().field(name).set(Examples.ONE, later);
+              throw new IllegalStateException("discarded");
+            },
+            draft -> draft.map().expire(sooner));
+
+    DraftRun run =
+        CombinedSteps.prefixOf(
+                functions.stream().map(each -> step(Wanted.NOTHING, each)).toList(),
+                TimeToLive.MAX,
+                DraftLimits.DEFAULT.withHeaderTtls())
+            .runOn(Examples.absent(Wanted.SMALL_MAP));
+
+    assertEquals(Optional.of(later), run.draft().map().fieldWithOwnTtl(name).expiration());
   }
 }
