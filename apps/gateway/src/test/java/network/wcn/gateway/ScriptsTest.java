@@ -310,4 +310,17 @@ class ScriptsTest {
     assertThat(client.call("SPOP k 2000").split(" ", -1)).hasSize(2_000).doesNotHaveDuplicates();
     assertEquals(":100", client.call("SCARD k"));
   }
+
+  @Test
+  void aQueuedScriptMayUseAWholeUndeclaredHashIfNonAtomicTransactionsAreAllowed() {
+    assertThat(send("MULTI", eval("return redis.call('hset', 'k', 'a', 1, 'b', 2)", "0"), "EXEC"))
+        .endsWith("*[:2]");
+  }
+
+  @Test
+  void queuedScriptsGetTheirOwnRandomNumbers() {
+    String add = eval("return redis.call('sadd', 'k', math.random() .. math.random())", "1 k");
+
+    assertThat(send("MULTI", add, add, "EXEC")).endsWith("*[:1 :1]");
+  }
 }

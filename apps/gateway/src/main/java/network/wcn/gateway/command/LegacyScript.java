@@ -56,7 +56,7 @@ final class LegacyScript {
         return call.keyInTransaction()
             .map(key -> new ScriptRecord(store.database(), key, Optional.empty()))
             .map(record -> runOn(record, transactionDraft.get(), Expiration.NEVER))
-            .orElseGet(() -> runWith(store, Optional.empty()));
+            .orElseGet(this::runQueuedWithoutKey);
       } catch (RecordNeededException _) {
         throw call.outsideTransaction("a hash or an undeclared key");
       }
@@ -98,6 +98,15 @@ final class LegacyScript {
             throw Unsupported.NO_ATOMIC_KEYS.refusalOf("a script on a whole hash");
           }
           return runOn(record, draft, Expiration.NEVER);
+        });
+  }
+
+  /** This also runs in a network with atomic keys, so it must not judge the script's commands. */
+  private Reply runQueuedWithoutKey() {
+    return call.runOnce(
+        store,
+        (_, _, _) -> {
+          throw new ScriptCall.UndeclaredKeyException();
         });
   }
 
