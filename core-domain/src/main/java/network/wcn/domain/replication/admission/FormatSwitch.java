@@ -1,13 +1,18 @@
 package network.wcn.domain.replication.admission;
 
 import java.util.Optional;
+import java.util.function.Function;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 
 /**
@@ -21,6 +26,9 @@ import network.wcn.domain.release.NetworkReleases;
 public final class FormatSwitch {
   /** The upper 16 bits of a sequence number count the formats that the client relies on. */
   private static final long FIRST_SEQUENCE_WITH_HEADER_TTLS = 1L << 48;
+
+  private static final Refusal COORDINATOR_IS_BEHIND =
+      Refusal.network("the coordinator has not learned yet that release 0.8.0 is finalized");
 
   private FormatSwitch() {}
 
@@ -51,20 +59,29 @@ public final class FormatSwitch {
   }
 
   /**
-   * Returns why a replica refuses what a coordinator with another view has let through. A replica
-   * serves either notes or atomic steps, so once a majority has stored a header, no majority of the
-   * same operators reads a note.
+   * Returns why a replica's node refuses a read that a coordinator with an older view has let
+   * through.
    */
   public static Optional<Refusal> refusalAtReplica(Operation operation, NetworkReleases releases) {
-    boolean disagrees =
-        switch (operation) {
-          case Operation.OfKey unused -> !releases.hasAtomicKeys();
-          case Operation.GetExp unused -> releases.hasHeaderTtls() && usesTtlNote(operation);
-          default -> false;
-        };
-    return disagrees
-        ? Optional.of(Refusal.network("not all nodes have learned yet that a release is finalized"))
-        : Optional.empty();
+    return Optional.of(COORDINATOR_IS_BEHIND)
+        .filter(unused ->
+            releases.hasHeaderTtls()
+                && operation instanceof Operation.Read
+                && usesTtlNote(operation));
+  }
+
+  /**
+   * Returns why a database refuses a read that nodes with older views have let through: it has the
+   * note's map, whose header is in the new format.
+   */
+  public static Optional<Refusal> refusalAtDatabase(
+      Operation.Read read, Function<RecordKey, Optional<StoredRecord>> stored) {
+    if (!usesTtlNote(read)) {
+      return Optional.empty();
+    }
+    MapKey map = new MapKey(read.namespace(), MapTtl.mapOfNote(read.key()).orElseThrow());
+    return Optional.of(COORDINATOR_IS_BEHIND)
+        .filter(unused -> MapState.of(stored.apply(MapHeader.keyOf(map))).isFormat2());
   }
 
   /**

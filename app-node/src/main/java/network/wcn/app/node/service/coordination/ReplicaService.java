@@ -135,13 +135,12 @@ public final class ReplicaService implements RpcService {
     return Optional.empty();
   }
 
-  /** Decodes no atomic step once the network has them. They travel as {@code get_exp}. */
+  /** Decodes only the requests for TTL notes. */
   private Optional<Refusal> refusalOfFormat(InboundCall call) {
     NetworkReleases releases = views.view().releases();
     boolean mayBeRefused =
         call.method().equals(StorageMethod.GET_EXP)
-            && (!releases.hasAtomicKeys()
-                || StorageCodec.keyStartsWith(call.request(), MapTtl.NOTE_PREFIX));
+            && StorageCodec.keyStartsWith(call.request(), MapTtl.NOTE_PREFIX);
     return mayBeRefused
         ? FormatSwitch.refusalAtReplica(
             StorageCodec.decodeRequest(call.method(), call.request()).operation(), releases)

@@ -146,12 +146,12 @@ class ReplicaServiceTest {
   }
 
   @Test
-  void aReplicaServesTtlNotesUntilItKnowsOfTheFinalizationAndAtomicStepsOnlyThen() {
+  void aReplicaServesTtlNotesOnlyUntilItKnowsOfTheFinalization() {
     MapKey map = new MapKey(NAMESPACE, Bytes.utf8("hash"));
     Operation note = new Operation.GetExp(LegacyTtl.noteOf(map));
     Operation step = new Operation.ReadKey(KeySelection.of(map));
 
-    assertThat(Stream.of(note, step).filter(this::reachesDatabase)).containsExactly(note);
+    assertThat(Stream.of(note, step).filter(this::reachesDatabase)).containsExactly(note, step);
     network
         .cluster()
         .apply(
