@@ -22,6 +22,8 @@ public final class MixedWorkload {
   private static final long LONG_TTL_SECONDS = 29 * 86_400;
   private static final long SHORT_TTL_SECONDS = 300;
 
+  private static final long VERSION_LAG_NANOS = 300 * World.SECOND;
+
   private final World world;
   private final SplittableRandom random;
   private final SerialClient client;
@@ -129,6 +131,13 @@ public final class MixedWorkload {
   }
 
   private void create(RecordModel record) {
+    // The manual's limit: the new version is backdated, and no tombstone may be left to raise it.
+    if (world.operators.stream()
+        .flatMap(operator -> operator.database.store.readHeader(record.key).stream())
+        .anyMatch(header -> header.isLive(nowUnixSeconds()))) {
+      world.markIdleFor(VERSION_LAG_NANOS);
+      world.pass(VERSION_LAG_NANOS);
+    }
     State next = newValue();
     Operation.Write write = SerialClient.writeOf(record, next, nextVersion(record));
     Condition isAbsent = new Condition(RecordVersion.NONE, Optional.empty());

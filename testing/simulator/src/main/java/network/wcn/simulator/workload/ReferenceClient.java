@@ -43,6 +43,7 @@ final class ReferenceClient {
       run(new Operation.Set(key, field, expiration, version))
           .ifPresent(_ -> constantFields.add(field));
     }
+    world.pass(2 * World.SECOND); // Even slow messages reach all five replicas.
   }
 
   void scanMap() {
