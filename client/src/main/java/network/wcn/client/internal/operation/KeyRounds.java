@@ -123,9 +123,16 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
 
   private UpdateEffect write(NamespaceOperations operations, UpdateEffect.Write write) {
     Operation.UpdateKey request = write.request(nextId(operations));
-    return Futures.await(operations.sender().decide(request)).isPresent()
-        ? updater.onApplied()
-        : updater.onConflict(request, queues.ticker().nanos());
+    try {
+      return Futures.await(operations.sender().decide(request)).isPresent()
+          ? updater.onApplied()
+          : updater.onConflict(request, queues.ticker().nanos());
+    } catch (OperationException e) {
+      if (e.kind() != OperationException.Kind.INVALID) {
+        throw e;
+      }
+      return updater.onRejected(e, queues.ticker().nanos());
+    }
   }
 
   private UpdateId nextId(NamespaceOperations operations) {

@@ -33,6 +33,7 @@ import network.wcn.domain.record.MapKey;
  * Loading       onTooLarge, several steps       Loading       Load, for half of them
  * Loading       onTooLarge, one step            ReadDue       Finish, with a failure
  * Writing       onApplied                       Idle          Finish or DeleteLegacyTtl
+ * Writing       onRejected                      as onTooLarge
  * Writing       onConflict                      ReadDue       Retry
  * Loading       onFailure                       ReadDue
  * any other     onFailure                       Idle
@@ -77,7 +78,7 @@ public final class KeyUpdater {
 
   private record Loading(ReadDue due, CombinedSteps steps, long startNanos) implements State {}
 
-  private record Writing(LoadEffect.Loaded loaded, KeyDraft.Result update, long startNanos)
+  private record Writing(LoadEffect.Loaded loaded, KeyDraft.Result update, Loading from)
       implements State {}
 
   private static final Idle IDLE = new Idle();
@@ -151,13 +152,25 @@ public final class KeyUpdater {
     }
     KeyDraft.Result update = loaded.run().draft().result();
     guesses.markUnknown(key);
-    state = new Writing(loaded, update, loading.startNanos);
+    state = new Writing(loaded, update, loading);
     return new UpdateEffect.Write(update, loading.due.turn);
   }
 
   /** Reports that the load has ended with {@link LoadEffect.TooLarge}. */
   public UpdateEffect onTooLarge(KeyTooLargeException cause, long nowNanos) {
-    Loading loading = expect(Loading.class);
+    return halve(expect(Loading.class), cause, nowNanos);
+  }
+
+  /**
+   * Reports that the {@link UpdateEffect.Write} was rejected without effect, for example by a
+   * quota.
+   */
+  public UpdateEffect onRejected(RuntimeException cause, long nowNanos) {
+    return halve(expect(Writing.class).from, cause, nowNanos);
+  }
+
+  /** A step fails only for what it does itself, and not for the steps that it was combined with. */
+  private UpdateEffect halve(Loading loading, RuntimeException cause, long nowNanos) {
     state = new ReadDue(Wanted.NOTHING, loading.due.turn);
     return loading.steps.count() > 1
         ? load(loading.steps.firstHalf(), nowNanos)
@@ -173,7 +186,7 @@ public final class KeyUpdater {
   /** Reports that the condition of {@code sent}, the {@link UpdateEffect.Write}, did not hold. */
   public UpdateEffect onConflict(Operation.UpdateKey sent, long nowNanos) {
     Writing writing = expect(Writing.class);
-    Turn turn = sent.turn().afterLoss(nowNanos - writing.startNanos);
+    Turn turn = sent.turn().afterLoss(nowNanos - writing.from.startNanos);
     state =
         new ReadDue(
             writing.loaded.needed(), Optional.of(turn), writing.loaded.run().hasExpiringFields());

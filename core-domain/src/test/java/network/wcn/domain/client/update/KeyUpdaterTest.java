@@ -162,6 +162,25 @@ class KeyUpdaterTest {
   }
 
   @Test
+  void aQuotaThatRejectsCombinedStepsFailsOnlyTheOneThatAddsData() {
+    RuntimeException quota = new IllegalStateException("quota exceeded");
+
+    readAndWrite(
+        combined(
+            step(Wanted.NOTHING, draft -> draft.single().delete()),
+            step(Wanted.NOTHING, SET_IF_ABSENT)),
+        id(1));
+    assertEquals(SUCCESS, findAbsent(updater.onRejected(quota, 0)));
+
+    updater.begin(LOCK, NOW);
+    updater.onGuessResult(GuessResult.REFUSED);
+    assertInstanceOf(UpdateEffect.Write.class, findAbsent(updater.load(LOCK, 0)));
+    assertEquals(
+        new UpdateEffect.Finish(List.of(new DraftRun.Outcome(Optional.of(quota)))),
+        updater.onRejected(quota, 0));
+  }
+
+  @Test
   void aLegacyTtlIsDeletedOnlyOnceTheUpdateIsApplied() {
     CombinedSteps setField = steps(draft -> draft.map().field(ONE).set(ONE, HOUR));
     LegacyTtl notes = new LegacyTtl(holding(ONE).expiration(), Map.of());
