@@ -38,10 +38,13 @@ public final class ReferenceRecords {
    */
   public static boolean areDisputed(StoredRecord loser, StoredRecord winner, boolean hasOrigin) {
     RecordHeader header = winner.header();
-    return loser.header().version().equals(header.version())
-        && loser.header().expiration().equals(header.expiration())
-        && !valueOf(loser).equals(valueOf(winner))
-        && (hasOrigin || header.payloadVersion().equals(header.version()));
+    boolean hasOneVersion = header.payloadVersion().equals(header.version());
+    boolean haveSameTtlChange =
+        loser.header().version().equals(header.version())
+            && loser.header().expiration().equals(header.expiration());
+    // A later TTL change hides where the winner's value has its version from.
+    return !valueOf(loser).equals(valueOf(winner))
+        && (hasOneVersion ? haveSameTtlChange : hasOrigin);
   }
 
   private static Optional<Bytes> valueOf(StoredRecord record) {

@@ -2,12 +2,14 @@ package network.wcn.domain.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceOrigin;
 import org.junit.jupiter.api.Test;
@@ -54,5 +56,22 @@ class DisputedRecordsTest {
 
     assertThat(replicas.a.records).containsEntry(key, renewed);
     assertThat(replicas.b.records).containsEntry(key, renewed);
+  }
+
+  @Test
+  void aReplicaThatHasMissedALaterTtlChangeAsksForAVoteToo() {
+    StoredRecord own = replicas.value();
+    RecordHeader header = own.header();
+    long now = header.version().unixSeconds();
+    StoredRecord stale =
+        new StoredRecord(header, Bytes.utf8("zzz stale"))
+            .merge(
+                StoredRecord.bareExpiration(
+                    header.expiration(), new RecordVersion(header.version().micros() + 1)));
+
+    assertThat(
+            new RecordRepair(now, now, /* hasOrigin= */ true)
+                .needOf(ThreeReplicas.key(1), Optional.of(own), stale, now))
+        .isEqualTo(RecordRepair.Need.VOTE);
   }
 }
