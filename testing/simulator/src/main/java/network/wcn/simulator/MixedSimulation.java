@@ -43,7 +43,7 @@ public final class MixedSimulation {
           /* operators= */ 8,
           /* clients= */ 1,
           /* keys= */ 3,
-          /* fields= */ 1,
+          /* fields= */ 3,
           /* equalVersionPercent= */ 0,
           /* lossPercent= */ 0,
           /* duplicatePercent= */ 0,
@@ -177,6 +177,7 @@ public final class MixedSimulation {
   private void toggleAbsence() {
     if (awaySlot.isPresent()) {
       bringBack(awaySlot.getAsInt());
+      workload.renewAll();
       return;
     }
     int slot = anyMember();

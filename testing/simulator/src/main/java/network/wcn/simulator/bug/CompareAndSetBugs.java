@@ -11,7 +11,7 @@ final class CompareAndSetBugs {
           bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(ballot)", "? false"),
           bug(
               "oneBallotIsPromisedTwice",
-              0,
+              2,
               "Acceptor",
               "!ballot.isAfter(promised)",
               "promised.isAfter(ballot)"),
@@ -30,7 +30,7 @@ final class CompareAndSetBugs {
               "true"),
           bug(
               "differingRecordsAreNotRead",
-              15,
+              11,
               "CompareAndSetCoordination",
               ".count() == 1",
               ".count() >= 1"),
@@ -40,16 +40,16 @@ final class CompareAndSetBugs {
               "DecisionLog",
               "!expected.isNone() && currentVersion.isAfter(expected)",
               "true"),
-          bug("anOldWriteStaysInTheLog", 5, "DecisionLog", ".withoutOldWrite(now)", ""),
+          bug("anOldWriteStaysInTheLog", 204, "DecisionLog", ".withoutOldWrite(now)", ""),
           bug(
               "oneReplicaMakesAKeySure",
-              2,
+              1,
               "ListCoordination",
               "byName.putIfAbsent(key.unsure(), key.unsure());",
               "byName.put(key.unsure(), key);"),
           bug(
               "aListingHearsAMinority",
-              15,
+              6,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"),

@@ -75,7 +75,7 @@ final class KeyBugs {
               "RecordVersion.NONE,"),
           bug(
                   "aCopiedTtlIsTakenForAFieldsOwn",
-                  17,
+                  34,
                   "FieldFilter",
                   "!ofField.isExact() || isCopy(ofField)",
                   "!ofField.isExact()")
@@ -84,10 +84,10 @@ final class KeyBugs {
                   "aLateGatewayGoesOnUsingNotes",
                   4,
                   "FormatSwitch",
-                  "usesTtlNote(operation) && releases.hasHeaderTtls()",
+                  "MapTtl.mapOfNote(operation.key()).isPresent()",
                   "false")
               .under(Hazard.LATE_GATEWAYS),
-          bug("aRangeWriteIsNeverSwept", 1, "MapSweep", "!sweep.version.isNone()", "false")
+          bug("aRangeWriteIsNeverSwept", 15, "MapSweep", "!sweep.version.isNone()", "false")
               .under(Hazard.RANGE_WRITES));
 
   private KeyBugs() {}

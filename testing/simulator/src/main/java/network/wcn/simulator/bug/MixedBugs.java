@@ -17,13 +17,13 @@ final class MixedBugs {
               "false"),
           bug(
               "aRepairCopiesAValueWhoseTombstoneStayedWithTheReference",
-              23,
+              37,
               "DatabaseGc",
               "if (origin.isRecent(wallSeconds)) {",
               "if (false) {"),
           bug(
               "compareAndSetIgnoresRepliesWithoutTombstones",
-              27,
+              24,
               "ReferenceReplies",
               "promises.containsKey(replica) || found.record().stream().allMatch(this::isInPromises)",
               "false"),
@@ -35,21 +35,21 @@ final class MixedBugs {
               "true"),
           bug(
                   "aTtlChangeOfTheReferenceIsCopiedAsADelete",
-                  0,
-                  "ReferenceRecords",
-                  "header.kind() == PayloadKind.TOMBSTONE",
-                  "false")
+                  39,
+                  "SimulatedDatabase",
+                  ".filter(this::isTakenOver)",
+                  ".map(r -> isTakenOver(r) ? r : new ExportedRecord(r.key, StoredRecord.tombstone(r.record.header().version())))")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "fullRepairSpreadsAStaleValueOfTheReference",
-                  0,
+                  20,
                   "RecordRepair",
                   "isDisputed(key, own.get(), merged)",
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
               "aShortPageEndsTheMapAtACoordinatorOfTheReference",
-              0,
+              2,
               "StorageReads",
               "limits.maxWholeEntries() > 0",
               "false"));

@@ -484,7 +484,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  59,
+                  109,
                   "ReferenceDeletions",
                   "return !state.exact() && state.record().isEmpty();",
                   "return false;")

@@ -80,14 +80,7 @@ public final class MixedWorkload {
             create(record);
           }
         }
-        case 7, 8 -> {
-          if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
-            record
-                .certainState()
-                .filter(old -> livesLong(old) || old.equals(RecordModel.ABSENT))
-                .ifPresent(old -> renew(record, old));
-          }
-        }
+        case 7, 8 -> renew(record);
         case 9 -> viaReference.read(record);
         case 10 -> viaReference.scanMap();
         default -> {}
@@ -104,6 +97,22 @@ public final class MixedWorkload {
 
   private boolean livesLong(State state) {
     return state.isSurelyLive(nowUnixSeconds() + SHORT_TTL_SECONDS);
+  }
+
+  /**
+   * Renews every record, as keep-alives do before any read has repaired a replica that was away.
+   */
+  public void renewAll() {
+    records().forEach(this::renew);
+  }
+
+  private void renew(RecordModel record) {
+    if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
+      record
+          .certainState()
+          .filter(old -> livesLong(old) || old.equals(RecordModel.ABSENT))
+          .ifPresent(old -> renew(record, old));
+    }
   }
 
   private void renew(RecordModel record, State old) {

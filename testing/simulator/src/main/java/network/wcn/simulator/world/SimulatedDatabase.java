@@ -542,8 +542,12 @@ public final class SimulatedDatabase {
     return store.content().entrySet().stream()
         .filter(entry -> filter.test(entry.getKey()))
         .map(entry -> new ExportedRecord(entry.getKey(), asReceived(entry.getValue())))
-        .filter(sent -> !runsReference || !ReferenceRecords.isAmbiguousDelete(sent.record.header()))
+        .filter(this::isTakenOver)
         .toList();
+  }
+
+  private boolean isTakenOver(ExportedRecord sent) {
+    return !runsReference || !ReferenceRecords.isAmbiguousDelete(sent.record.header());
   }
 
   private StoredRecord asReceived(StoredRecord record) {
