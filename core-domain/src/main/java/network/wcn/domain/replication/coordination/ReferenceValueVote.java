@@ -73,31 +73,35 @@ final class ReferenceValueVote {
   }
 
   /**
-   * Applies the latest TTL change to the values that lack it, but would win a merge. They may owe
-   * their version to an earlier TTL change, so they have to take part in the vote.
+   * Applies the latest TTL change to the copies that lack it, so that they take part in the vote.
+   * That is needed if the value that would win a merge may owe its version to an earlier TTL
+   * change.
    */
   private static Map<Integer, ReplicaState> withLatestTtlChange(
       Map<Integer, ReplicaState> replies) {
-    Optional<RecordHeader> latest =
+    Optional<ReplicaState> latest =
         withGreatestVersion(replies).stream()
-            .filter(ReplicaState::exact)
-            .map(ReferenceValueVote::headerOf)
-            .filter(header -> header.kind() != PayloadKind.NONE)
-            .max(Comparator.comparing(RecordHeader::payloadVersion));
+            .filter(state -> state.exact() && headerOf(state).kind() != PayloadKind.NONE)
+            .max(Comparator.comparing(state -> headerOf(state).payloadVersion()));
     if (latest.isEmpty()) {
       return replies;
     }
-    RecordHeader header = latest.get();
+    RecordHeader header = headerOf(latest.get());
     Map<Integer, ReplicaState> renewed = new LinkedHashMap<>(replies);
-    renewed.replaceAll((unused, state) ->
-        state.mayBeOfReference()
-                && versionOf(state).filter(header.version()::isAfter).isPresent()
-                && headerOf(state).payloadVersion().isAfter(header.payloadVersion())
-            ? new ReplicaState(
-                state.record().map(record -> withTtlOf(header, record)),
-                /* exact= */ true,
-                /* mayBeOfReference= */ true)
-            : state);
+    replies.forEach((replica, state) -> {
+      if (versionOf(state).filter(header.version()::isAfter).isPresent()) {
+        int order = headerOf(state).payloadVersion().compareTo(header.payloadVersion());
+        if ((order >= 0 && state.mayBeOfReference())
+            || (order <= 0 && latest.get().mayBeOfReference())) {
+          renewed.put(
+              replica,
+              new ReplicaState(
+                  state.record().map(record -> withTtlOf(header, record)),
+                  /* exact= */ true,
+                  /* mayBeOfReference= */ true));
+        }
+      }
+    });
     return renewed;
   }
 

@@ -145,6 +145,19 @@ class ReferenceValueVoteTest {
   }
 
   @Test
+  void aCopiedStaleValueIsOutvotedWhileATtlChangeHasReachedOnlyItsReplica() {
+    group.store(single(), value("acknowledged", 2), 1, 2, 3, 4);
+    group.store(single(), value("stale", 2), 0);
+    group.store(single(), NEW_EXPIRATION, 0);
+    group.justImported(0);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertNothingIsLost();
+  }
+
+  @Test
   void aDatabaseThatWasJustImportedTellsThatOnlyItsExpirationIsNew() {
     missWriteAndProlongOn(0);
     group.justImported(0, 1, 2, 3, 4);
