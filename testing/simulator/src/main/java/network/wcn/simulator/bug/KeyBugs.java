@@ -43,7 +43,7 @@ final class KeyBugs {
               "recordFloor.isNone() ? currentMicros : 0"),
           bug(
                   "aReadOvertakesALocalUpdate",
-                  428,
+                  872,
                   "SimulatedDatabase",
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")

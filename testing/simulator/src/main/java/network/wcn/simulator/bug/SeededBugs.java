@@ -368,7 +368,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  5,
+                  6,
                   "ReplicaMessages",
                   "withHeader(plain, header)",
                   "plain")
