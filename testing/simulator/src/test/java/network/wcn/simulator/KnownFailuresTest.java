@@ -37,7 +37,7 @@ class KnownFailuresTest {
   }
 
   static final List<Known> KNOWN =
-      List.of(ofCommands(341, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES));
+      List.of(ofCommands(369, COMMANDS_MATCH_THE_MODEL, Hazard.RANGE_WRITES));
 
   private static Known ofCommands(long seed, Guarantee broken, Hazard... hazards) {
     return new Known(seed, Schedule.RANDOM, Workload.COMMANDS, broken, Set.of(hazards));
