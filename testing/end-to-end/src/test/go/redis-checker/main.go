@@ -2,10 +2,12 @@
 // Redis could have given the replies.
 //
 // Usage: redis-checker [-role TEMPLATES]... [-redis] PAGE PORT... It prints a line for every 100
-// replies, and stops sending at a line of input. The exit status is 0 if Porcupine finds an order
-// that explains all replies, and 1 if there is none. It is 2 if that cannot be decided, or if a
-// command was refused or never succeeded. With status 1, it prints the first unexplained reply of
-// each key. PAGE.txt then has those keys' histories, and PAGE.html shows the search for the first.
+// replies. After a line of input, it stops sending as soon as every command has succeeded once.
+//
+// The exit status is 0 if Porcupine finds an order that explains all replies, and 1 if there is
+// none. It is 2 if that cannot be decided, or if a command was refused or never succeeded. With
+// status 1, it prints the first unexplained reply of each key. PAGE.txt then has those keys'
+// histories, and PAGE.html shows the search for the first.
 package main
 
 import (
@@ -31,6 +33,9 @@ const (
 	// The search takes exponential time in the number of unknown outcomes, so keys are replaced.
 	roundsPerKey  = 50
 	searchTimeout = time.Minute
+
+	// The rarest commands succeed once in a few hundred rounds, so a short history can lack one.
+	roundsToCoverAll = 10_000
 )
 
 // A request is one command, or several in a transaction or a script.
@@ -51,6 +56,7 @@ type pipeline []request
 type recorder struct {
 	prefix     string
 	keysAtOnce int64
+	expected   []string // The templates whose commands must succeed.
 	rounds     atomic.Int64
 	isStopped  atomic.Bool
 
@@ -68,7 +74,7 @@ func (r *recorder) call(caller int, ports []string, nextRound func(key string, n
 	for _, port := range ports {
 		servers = append(servers, &connection{port: port})
 	}
-	for !r.isStopped.Load() {
+	for !r.isDone() {
 		number := r.rounds.Add(1)
 		key := fmt.Sprintf("%s:%d:%d", r.prefix, number/(roundsPerKey*r.keysAtOnce), number%r.keysAtOnce)
 		for _, requests := range nextRound(key, number) {
@@ -79,6 +85,18 @@ func (r *recorder) call(caller int, ports []string, nextRound func(key string, n
 			}
 		}
 	}
+}
+
+func (r *recorder) isDone() bool {
+	return r.isStopped.Load() && (len(r.neverSucceeded()) == 0 || r.rounds.Load() >= roundsToCoverAll)
+}
+
+func (r *recorder) neverSucceeded() []string {
+	r.lock.Lock()
+	defer r.lock.Unlock()
+	return slices.DeleteFunc(slices.Clone(r.expected), func(template string) bool {
+		return r.succeeded[strings.Fields(template)[0]]
+	})
 }
 
 // exchange tells whether all requests were answered. Only a read ever follows another request, so
@@ -133,14 +151,12 @@ func (r *recorder) noteSuccess(each request) {
 }
 
 // requireSuccess ends the program if the history says nothing about a command.
-func (r *recorder) requireSuccess(templates []string) {
+func (r *recorder) requireSuccess() {
 	if len(r.refusals) > 0 {
 		exitUndecided(fmt.Sprint(len(r.refusals), " requests were refused, first ", r.refusals[0]))
 	}
-	for _, template := range templates {
-		if name := strings.Fields(template)[0]; !r.succeeded[name] {
-			exitUndecided(name + " has never succeeded")
-		}
+	if missing := r.neverSucceeded(); len(missing) > 0 {
+		exitUndecided(fmt.Sprintf("%q have never succeeded", missing))
 	}
 }
 
@@ -245,10 +261,9 @@ func main() {
 	for caller, role := range roles {
 		start(caller, ports, func(key string, _ int64) []pipeline { return fixedRound(role, key) })
 	}
-	var expected []string
 	if len(roles) == 0 {
 		r.keysAtOnce = 2
-		expected = slices.Concat(templates, wrappers)
+		r.expected = slices.Concat(templates, wrappers)
 		for caller := range callersPerPort * len(ports) {
 			start(caller, []string{ports[caller%len(ports)]}, drawRound)
 		}
@@ -258,5 +273,5 @@ func main() {
 	callers.Wait()
 	fmt.Printf("%d of %d requests answered\n", r.answered, r.sent)
 	check(r.byKey, flag.Arg(0))
-	r.requireSuccess(expected)
+	r.requireSuccess()
 }

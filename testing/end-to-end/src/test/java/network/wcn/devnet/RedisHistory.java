@@ -1,5 +1,7 @@
 package network.wcn.devnet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -33,11 +35,15 @@ final class RedisHistory implements AutoCloseable {
     }
   }
 
-  /** Stops the callers, and returns the checker's exit status. */
+  /** Stops the callers, and returns {@link GoProgram#LEGAL} or {@link GoProgram#ILLEGAL}. */
   int check() throws IOException, InterruptedException {
     checker.tell("stop");
     int status = checker.awaitExit();
-    checker.lines().stream().filter(PROGRESS.asPredicate().negate()).forEach(System.out::println);
+    List<String> report = checker.lines().stream().filter(PROGRESS.asPredicate().negate()).toList();
+    report.forEach(System.out::println);
+    assertThat(status)
+        .as("the checker's status after %s", report)
+        .isIn(GoProgram.LEGAL, GoProgram.ILLEGAL);
     return status;
   }
 
