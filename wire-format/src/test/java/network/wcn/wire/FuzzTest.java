@@ -282,10 +282,7 @@ class FuzzTest {
           RpcMethod method = Api.DATABASE.method(ids.get(name).intValue()).orElseThrow();
           if (!name.endsWith("_data")) {
             add("StorageCodec.decodeRequest", r -> StorageCodec.decodeRequest(method, r), requests);
-            add(
-                "StorageCodec.keyStartsWith",
-                r -> StorageCodec.keyStartsWith(r, Bytes.utf8("k")),
-                requests);
+
             add(
                 "StorageCodec.summarize",
                 r -> {

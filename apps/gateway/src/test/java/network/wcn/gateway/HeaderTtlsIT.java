@@ -2,12 +2,21 @@ package network.wcn.gateway;
 
 import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Function;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.gateway.resp.Reply;
+import network.wcn.gateway.store.LegacyHash;
+import network.wcn.gateway.store.Store;
 import network.wcn.harness.Extended;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.Test;
@@ -39,6 +48,33 @@ class HeaderTtlsIT {
         assertThat(redis.call("DEL large" + key)).isEqualTo(":1");
       }
       await().until(() -> network.sumOf("wcn_node_purged_maps") > 0);
+    }
+  }
+
+  @Test
+  void aWriteWithAnOutdatedNoteIsNotAcknowledged(@TempDir Path directory) throws IOException {
+    try (ClockedNetwork network =
+        new ClockedNetwork(directory, "rocksdb", WallClock.system(), NetworkReleases.NONE)) {
+      RespClient redis = network.redis;
+      assertThat(redis.pipeline(List.of("HSET cart a 1", "EXPIRE cart 1000"))).containsOnly(":1");
+      Store.Options options =
+          new Store.Options(
+              Duration.ofDays(1),
+              /* shortensTtls= */ false,
+              /* allowsNonAtomic= */ false,
+              /* separatesTypes= */ false);
+      LegacyHash cart =
+          new LegacyHash(
+              new Store(network.records, InstantSource.system(), options), Bytes.utf8("cart"));
+      Function<Expiration, Reply> overtakenWrite =
+          _ -> {
+            network.finalizeRelease(new Release(0, 8, 0));
+            assertThat(redis.call("EXPIRE cart 9000")).isEqualTo(":1");
+            return Reply.OK;
+          };
+
+      assertThatThrownBy(() -> cart.write(List.of(Bytes.utf8("b")), overtakenWrite))
+          .hasMessageStartingWith("UNKNOWN ");
     }
   }
 }

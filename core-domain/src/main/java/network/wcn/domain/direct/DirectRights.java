@@ -86,7 +86,7 @@ public final class DirectRights {
     if (slot.isEmpty() || !isReplicaOf(view, slot.getAsInt(), ShardId.of(operation.key()))) {
       return new Verdict.Refuse(DirectRefusal.NOT_A_REPLICA);
     }
-    if (FormatSwitch.refusalOf(operation, view.releases()).isPresent()) {
+    if (FormatSwitch.usesTtlNote(operation)) {
       return new Verdict.Refuse(DirectRefusal.SCOPE);
     }
     long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;

@@ -10,6 +10,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -83,6 +84,7 @@ public final class DirectRouting {
     if (time.isEmpty()
         || isPaused(nowNanos)
         || operation instanceof Operation.SetExp
+        || FormatSwitch.usesTtlNote(operation)
         || operation instanceof Operation.Extension) {
       return Optional.empty();
     }

@@ -122,13 +122,6 @@ public final class StorageCodec {
     return new RequestSummary(in.optionalU64(), /* changesNodeRecords= */ false);
   }
 
-  /** Returns whether the key of an encoded request begins with {@code prefix}. */
-  public static boolean keyStartsWith(Bytes request, Bytes prefix) {
-    PostcardReader in = new PostcardReader(request);
-    Bytes unusedNamespace = in.fixed(Namespace.SIZE_BYTES);
-    return in.nestedReader().trySkip(prefix);
-  }
-
   public static Bytes encodeResponse(StorageResponse response) {
     return PostcardWriter.encode(out -> {
       switch (response) {

@@ -84,7 +84,7 @@ public final class LegacyHash implements Hash {
     reads.run();
     Pipeline writes = store.records().pipeline();
     names.forEach(name -> writes.del(at(name)));
-    var _ = ttl().clearIfEmpty(ttl().recheckAfter(writes, Expiration.NEVER));
+    var _ = ttl().clearIfEmpty(ttl().recheckAfter(writes, () -> Expiration.NEVER));
     return existing.getAsInt();
   }
 

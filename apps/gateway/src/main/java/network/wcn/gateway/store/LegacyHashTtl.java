@@ -15,6 +15,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
+import network.wcn.gateway.request.ErrorReplyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +64,28 @@ public final class LegacyHashTtl {
   }
 
   /**
-   * Like {@link #readAfter}, but returns {@code assumed} if notes are refused. The writes are
-   * stored by then, so the command must not be repeated.
+   * Like {@link #readAfter}, but returns the result of {@code ifRetired} if notes are refused. The
+   * writes are stored by then, so the command must not be repeated.
    */
-  Expiration recheckAfter(Pipeline writes, Expiration assumed) {
-    return unlessRetired(() -> readAfter(writes), () -> assumed);
+  Expiration recheckAfter(Pipeline writes, Supplier<Expiration> ifRetired) {
+    return unlessRetired(() -> readAfter(writes), ifRetired);
+  }
+
+  private Expiration recheckAfter(Pipeline writes, Expiration used) {
+    return recheckAfter(writes, () -> requireAtomicTtl(used));
+  }
+
+  /**
+   * Returns {@code used} if atomic commands see that TTL too. Otherwise one of them has stored
+   * another TTL in the hash's header meanwhile, which plain writes cannot correct.
+   */
+  private Expiration requireAtomicTtl(Expiration used) {
+    Expiration latest = AtomicMode.INSTANCE.head(hash.content()).expiration();
+    if (MapTtl.hasChanged(used, latest, store.nowUnixMillis())) {
+      throw new ErrorReplyException(
+          "UNKNOWN another client has changed the hash while the network was being finalized");
+    }
+    return used;
   }
 
   /** Returns the expiration that the whole hash was given, or {@link Expiration#NEVER}. */

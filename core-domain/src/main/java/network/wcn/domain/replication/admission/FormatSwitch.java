@@ -1,18 +1,13 @@
 package network.wcn.domain.replication.admission;
 
 import java.util.Optional;
-import java.util.function.Function;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
-import network.wcn.domain.record.MapHeader;
-import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 
 /**
@@ -27,8 +22,8 @@ public final class FormatSwitch {
   /** The upper 16 bits of a sequence number count the formats that the client relies on. */
   private static final long FIRST_SEQUENCE_WITH_HEADER_TTLS = 1L << 48;
 
-  private static final Refusal COORDINATOR_IS_BEHIND =
-      Refusal.network("the coordinator has not learned yet that release 0.8.0 is finalized");
+  public static final Refusal NODE_IS_BEHIND =
+      Refusal.network("this node has not learned yet that release 0.8.0 is finalized");
 
   private FormatSwitch() {}
 
@@ -50,38 +45,11 @@ public final class FormatSwitch {
     if (operation instanceof Operation.UpdateKey update
         && reliesOnHeaderTtls(update)
         && !releases.hasHeaderTtls()) {
-      return Optional.of(
-          Refusal.network("this node has not learned yet that release 0.8.0 is finalized"));
+      return Optional.of(NODE_IS_BEHIND);
     }
     return usesTtlNote(operation) && releases.hasHeaderTtls()
         ? Optional.of(Refusal.Kind.TTL_NOTES_RETIRED.refusal())
         : Optional.empty();
-  }
-
-  /**
-   * Returns why a replica's node refuses a read that a coordinator with an older view has let
-   * through.
-   */
-  public static Optional<Refusal> refusalAtReplica(Operation operation, NetworkReleases releases) {
-    return Optional.of(COORDINATOR_IS_BEHIND)
-        .filter(unused ->
-            releases.hasHeaderTtls()
-                && operation instanceof Operation.Read
-                && usesTtlNote(operation));
-  }
-
-  /**
-   * Returns why a database refuses a read that nodes with older views have let through: it has the
-   * note's map, whose header is in the new format.
-   */
-  public static Optional<Refusal> refusalAtDatabase(
-      Operation.Read read, Function<RecordKey, Optional<StoredRecord>> stored) {
-    if (!usesTtlNote(read)) {
-      return Optional.empty();
-    }
-    MapKey map = new MapKey(read.namespace(), MapTtl.mapOfNote(read.key()).orElseThrow());
-    return Optional.of(COORDINATOR_IS_BEHIND)
-        .filter(unused -> MapState.of(stored.apply(MapHeader.keyOf(map))).isFormat2());
   }
 
   /**
@@ -97,7 +65,7 @@ public final class FormatSwitch {
    * hash's note before it changes a TTL or stores a field. Atomic updates only get and delete
    * notes.
    */
-  private static boolean usesTtlNote(Operation operation) {
+  public static boolean usesTtlNote(Operation operation) {
     return (operation instanceof Operation.GetExp || operation instanceof Operation.Set)
         && ((Operation.OfRecord) operation).recordKey() instanceof RecordKey.Single
         && !operation.namespace().isVerified()

@@ -29,15 +29,9 @@ import network.wcn.domain.replication.admission.FormatSwitch;
  */
 public abstract sealed class Coordination
     permits WriteCoordination,
-        OverwritingCoordination,
-        SetExpCoordination,
         RecordReadCoordination,
         MapReadCoordination,
-        MapHeaderAgreement,
-        Proposer,
-        KeyReadCoordination,
-        KeyReadWithoutBallot,
-        NearestReadCoordination,
+        ParentCoordination,
         StoredRecordCoordination,
         RefusingCoordination,
         ListCoordination {
@@ -59,6 +53,9 @@ public abstract sealed class Coordination
     // The version of a verified record is signed, so a node cannot raise it.
     if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
       return new OverwritingCoordination(write, context);
+    }
+    if (operation instanceof Operation.GetExp read && FormatSwitch.usesTtlNote(read)) {
+      return new NoteReadCoordination(read, context, view);
     }
     if (operation instanceof Operation.UpdateKey update) {
       return KeyCoordination.updating(update, view.releases().hasHeaderTtls(), context);

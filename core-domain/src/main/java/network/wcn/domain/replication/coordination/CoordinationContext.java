@@ -1,6 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.List;
 import java.util.function.IntSupplier;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -100,6 +102,15 @@ public record CoordinationContext(
   CoordinationContext at(long unixSeconds) {
     return new CoordinationContext(
         keyspaceVersion, unixSeconds, quorum, plan, budget, isOverloaded);
+  }
+
+  /** Returns the context for a read of another shard, in the same version of the keyspace. */
+  CoordinationContext forShard(ShardId shard, ClusterView view) {
+    Quorum other = Quorum.of(view, shard, keyspaceVersion == view.schedule().newVersion());
+    List<Integer> replicas = other.primary().replicas();
+    ReadPlan otherPlan = replicas.containsAll(plan.order()) ? plan : ReadPlan.ofAll(replicas);
+    return new CoordinationContext(
+        keyspaceVersion, nowUnixSeconds, other, otherPlan, budget, isOverloaded);
   }
 
   CoordinationContext withPlan(ReadPlan other) {

@@ -39,7 +39,7 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  *
  * @see "docs/internals/atomic-keys.md#reads"
  */
-final class KeyReadCoordination extends Coordination {
+final class KeyReadCoordination extends ParentCoordination {
   private static final int MAX_ROUNDS = 3;
 
   /**
@@ -60,7 +60,7 @@ final class KeyReadCoordination extends Coordination {
 
   private final Operation.ReadKey read;
   private final KeySelection selection;
-  private final NestedCoordinations nested;
+
   private final Map<Integer, Detail> requestedDetails = new HashMap<>();
   private final Map<Integer, Reply> replies = new LinkedHashMap<>();
   private final Set<Integer> failedReplicas = new HashSet<>();
@@ -74,7 +74,7 @@ final class KeyReadCoordination extends Coordination {
     super(context);
     this.read = read;
     this.selection = read.selection();
-    this.nested = new NestedCoordinations(calls);
+
     this.failures = new Failures(context.quorum().replicas().size());
   }
 
@@ -296,11 +296,5 @@ final class KeyReadCoordination extends Coordination {
             calls.answer(response);
           }
         });
-  }
-
-  @Override
-  void refuse(Refusal refusal) {
-    super.refuse(refusal);
-    nested.stop(refusal);
   }
 }

@@ -32,7 +32,7 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  *
  * @see "docs/internals/atomic-keys.md#reads"
  */
-final class KeyReadWithoutBallot extends Coordination {
+final class KeyReadWithoutBallot extends ParentCoordination {
   private static final int MAX_ATTEMPTS = 3;
 
   /** The result of plain reads that began when all updates up to {@code ballot} were complete. */
@@ -40,7 +40,7 @@ final class KeyReadWithoutBallot extends Coordination {
 
   private final KeySelection selection;
   private final long nowUnixMillis;
-  private final NestedCoordinations nested;
+
   private final Map<Integer, LogStatus> logs = new HashMap<>();
   private Optional<Attempt> previousAttempt = Optional.empty();
   private int attempts;
@@ -50,7 +50,6 @@ final class KeyReadWithoutBallot extends Coordination {
     super(context);
     this.selection = selection;
     this.nowUnixMillis = nowUnixMillis;
-    this.nested = new NestedCoordinations(calls);
   }
 
   @Override
@@ -140,16 +139,5 @@ final class KeyReadWithoutBallot extends Coordination {
               previousAttempt = Optional.of(new Attempt(ballot, view));
               askForLogs();
             });
-  }
-
-  @Override
-  void wakeUp(int timerId) {
-    boolean unused = nested.wakeUp(timerId);
-  }
-
-  @Override
-  void refuse(Refusal refusal) {
-    super.refuse(refusal);
-    nested.stop(refusal);
   }
 }

@@ -2,11 +2,9 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
@@ -23,7 +21,6 @@ import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.reads.FieldAnswers;
 
 /**
@@ -37,16 +34,12 @@ import network.wcn.domain.replication.reads.FieldAnswers;
  *
  * @see "docs/internals/map-ttls.md#reads"
  */
-final class MapHeaderAgreement extends Coordination {
+final class MapHeaderAgreement extends ParentCoordination {
   /** Limits restarts, so that a map that is deleted all the time can still be read. */
   private static final int MAX_RESTARTS = 3;
 
   private static final ReplicaReply NOT_COUNTED =
       new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN);
-
-  private record Call(Coordination read, CoordinatorEffect.Ask ask) {}
-
-  private record Timer(Coordination read, int timerId) {}
 
   /** A copy of the header, and whether a replica has found that its TTL has passed. */
   private record Header(Optional<StoredRecord> record, boolean hasExpired) {
@@ -76,17 +69,10 @@ final class MapHeaderAgreement extends Coordination {
   private final Supplier<Coordination> readFactory;
   private final boolean isForClient;
 
-  /** The calls so far, indexed by their round number. */
-  private final List<Call> sentCalls = new ArrayList<>();
-
-  private final List<Timer> timers = new ArrayList<>(1);
-  private Coordination currentRead;
+  private Step current;
   private State state = State.UNKNOWN;
   private Header header = Header.NONE;
   private int restarts;
-
-  /** For each read, the version up to which its replies hide fields because the map has expired. */
-  private final Map<Coordination, RecordVersion> expiredUpTo = new HashMap<>(0);
 
   /** For a read of one field, the copies of it in the counted replies. */
   private final List<RecordHeader> fieldHeaders = new ArrayList<>(0);
@@ -100,7 +86,7 @@ final class MapHeaderAgreement extends Coordination {
     this.map = map;
     this.readFactory = readFactory;
     this.isForClient = isForClient;
-    this.currentRead = readFactory.get();
+    this.current = new Step(readFactory.get());
   }
 
   static MapHeaderAgreement forClient(
@@ -129,21 +115,56 @@ final class MapHeaderAgreement extends Coordination {
 
   @Override
   void askFirst() {
-    forwardEffects(currentRead, currentRead.begin());
+    nested.begin(current.read, current);
   }
 
-  @Override
-  void onReply(PendingCalls.Pending pending, ReplicaReply reply) {
-    Call call = sentCalls.get(pending.round());
-    boolean isOfMap =
-        call.ask.request() instanceof ReplicaRequest.Read(var read, var unused)
-            && read.namespace().equals(map.namespace())
-            && reply.metadata().isPresent();
-    ReplicaReply ofRead = !isOfMap || counts(call, reply) ? reply.withoutMapHeader() : NOT_COUNTED;
-    if (isOfMap) {
-      ofRead.metadata().ifPresent(this::noteField);
+  /** An attempt at the read, or a read of the header. */
+  private final class Step implements NestedCoordinations.Listener {
+
+    private final Coordination read;
+
+    /** The version up to which its replies hide fields because the map has expired. */
+    private long expiredUpToMicros = Long.MIN_VALUE;
+
+    Step(Coordination read) {
+      this.read = read;
     }
-    forwardEffects(call.read, call.read.onReply(call.ask.call(), ofRead));
+
+    @Override
+    public ReplicaReply onReply(ReplicaRequest request, ReplicaReply reply) {
+      boolean isOfMap =
+          request instanceof ReplicaRequest.Read(var operation, var unused)
+              && operation.namespace().equals(map.namespace())
+              && reply.metadata().isPresent();
+      if (isOfMap && !(equals(current) && counts(reply))) {
+        return NOT_COUNTED;
+      }
+      ReplicaReply counted = reply.withoutMapHeader();
+      if (isOfMap) {
+        counted.metadata().ifPresent(MapHeaderAgreement.this::noteField);
+      }
+      return counted;
+    }
+
+    /**
+     * Withholds a repair that may store what a replica has only concluded from the map's TTL. An
+     * unfinished update may still renew that TTL. The tombstone for an old value is 1 above its
+     * version.
+     */
+    @Override
+    public boolean withholds(ReplicaRequest request) {
+      return request instanceof ReplicaRequest.Repair(var unused, var record)
+          && record.header().kind() == PayloadKind.TOMBSTONE
+          && read instanceof MapReadCoordination
+          && record.header().payloadVersion().micros() <= expiredUpToMicros + 1;
+    }
+
+    @Override
+    public void onAnswer(StorageResponse response) {
+      if (equals(current)) {
+        onCurrentAnswer(response);
+      }
+    }
   }
 
   private void noteField(ReplicaMetadata metadata) {
@@ -155,10 +176,7 @@ final class MapHeaderAgreement extends Coordination {
   /**
    * Returns whether the reply fits the others. If it casts doubt on those, the read starts over.
    */
-  private boolean counts(Call call, ReplicaReply reply) {
-    if (!call.read.equals(currentRead)) {
-      return false;
-    }
+  private boolean counts(ReplicaReply reply) {
     Header theirs = headerOf(reply.mapHeader(), reply.hasMapExpired());
     boolean isNewer = theirs.version().isAfter(header.version()) && !mayBeDeleted(theirs, header);
     if (state == State.UNKNOWN) {
@@ -177,10 +195,8 @@ final class MapHeaderAgreement extends Coordination {
       header = theirs;
     }
     if (theirs.hasExpired) {
-      expiredUpTo.merge(
-          currentRead,
-          theirs.state().header().clearedAt(),
-          BinaryOperator.maxBy(RecordVersion::compareTo));
+      current.expiredUpToMicros =
+          Math.max(current.expiredUpToMicros, theirs.state().header().clearedAt().micros());
     }
     return true;
   }
@@ -209,70 +225,26 @@ final class MapHeaderAgreement extends Coordination {
   }
 
   private void readHeader() {
-    currentRead.refuse(Refusal.internal("the read has started over"));
+    current.read.refuse(Refusal.internal("the read has started over"));
     state = State.READING_HEADER;
     fieldHeaders.clear();
-    currentRead =
-        new StoredRecordCoordination(
-            MapHeader.keyOf(map),
-            Map.of(),
-            context,
-            record -> header = headerOf(record, /* hasExpired= */ false));
+    current =
+        new Step(
+            new StoredRecordCoordination(
+                MapHeader.keyOf(map),
+                Map.of(),
+                context,
+                record -> header = headerOf(record, /* hasExpired= */ false)));
     askFirst();
   }
 
-  @Override
-  void wakeUp(int timerId) {
-    Timer timer = timers.get(timerId);
-    forwardEffects(timer.read, timer.read.onWake(timer.timerId));
-  }
-
-  private void forwardEffects(Coordination read, List<CoordinatorEffect> effects) {
-    List<CoordinatorEffect.Ask> withheld = new ArrayList<>(0);
-    for (CoordinatorEffect effect : effects) {
-      switch (effect) {
-        case CoordinatorEffect.Ask ask when spreadsExpiry(read, ask.request()) -> withheld.add(ask);
-        case CoordinatorEffect.Ask ask -> {
-          calls.ask(ask.replica(), Purpose.QUERY, sentCalls.size(), ask.request());
-          sentCalls.add(new Call(read, ask));
-        }
-        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> {
-          calls.wakeAfter(timers.size(), delay);
-          timers.add(new Timer(read, timerId));
-        }
-        case CoordinatorEffect.Answer(var response) -> {
-          if (read.equals(currentRead)) {
-            onAnswer(response);
-          }
-        }
-      }
-    }
-    for (CoordinatorEffect.Ask ask : withheld) {
-      forwardEffects(
-          read, read.onReply(ask.call(), new ReplicaReply.Answered(WriteCoordination.DONE)));
-    }
-  }
-
-  /**
-   * Returns whether a repair may store what a replica has only concluded from the map's TTL. An
-   * unfinished update may still renew that TTL. The tombstone for an old value is 1 above its
-   * version.
-   */
-  private boolean spreadsExpiry(Coordination read, ReplicaRequest request) {
-    return request instanceof ReplicaRequest.Repair(var unused, var record)
-        && record.header().kind() == PayloadKind.TOMBSTONE
-        && read instanceof MapReadCoordination
-        && expiredUpTo.containsKey(read)
-        && record.header().payloadVersion().micros() <= expiredUpTo.get(read).micros() + 1;
-  }
-
-  private void onAnswer(StorageResponse response) {
+  private void onCurrentAnswer(StorageResponse response) {
     Optional<HeaderTtl> ttl = MapState.of(header.record).ttl();
     if (!(response instanceof StorageResponse.Succeeded(Answer answer, var unused))) {
       calls.answer(response);
     } else if (state == State.READING_HEADER) {
       state = State.CONFIRMED;
-      currentRead = readFactory.get();
+      current = new Step(readFactory.get());
       askFirst();
     } else if (isForClient && ttl.isPresent()) {
       calls.answer(
@@ -297,11 +269,5 @@ final class MapHeaderAgreement extends Coordination {
       fieldHeaders.removeIf(field -> field.payloadVersion().isAfter(answered));
     }
     return valueVersion();
-  }
-
-  @Override
-  void refuse(Refusal refusal) {
-    super.refuse(refusal);
-    currentRead.refuse(refusal);
   }
 }

@@ -5,7 +5,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.ReplicaMetadata.OfKey;
 import network.wcn.domain.replication.ReplicaReply;
@@ -25,13 +24,13 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * occasionally selects all replicas. Such a read is repeated on all of them after the client has
  * its answer, which repairs the records that are read often.
  */
-final class NearestReadCoordination extends Coordination {
+final class NearestReadCoordination extends ParentCoordination {
   private static final Duration FALLBACK_DELAY = Duration.ofMillis(250);
 
   private final Operation read;
   private final int replica;
   private final Supplier<Coordination> majorityRead;
-  private final NestedCoordinations nested = new NestedCoordinations(calls);
+
   private boolean hasAskedMajority;
 
   NearestReadCoordination(
@@ -109,11 +108,5 @@ final class NearestReadCoordination extends Coordination {
   private void askMajority() {
     hasAskedMajority = true;
     nested.begin(majorityRead.get(), calls::answer);
-  }
-
-  @Override
-  void refuse(Refusal refusal) {
-    super.refuse(refusal);
-    nested.stop(refusal);
   }
 }

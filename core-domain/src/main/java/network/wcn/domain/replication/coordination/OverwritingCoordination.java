@@ -1,60 +1,40 @@
 package network.wcn.domain.replication.coordination;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.paxos.Overwrite;
 import network.wcn.domain.replication.quorum.ReadPlan;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Coordinates a plain write at a node. If it fails because of a {@linkplain FutureVersions future
  * version}, it is repeated as an {@link Overwrite}.
  */
-final class OverwritingCoordination extends Coordination {
+final class OverwritingCoordination extends ParentCoordination {
   private static final int OVERWRITE_TIMER_ID = -1;
 
   /** The time after which a replica counts as slow. The plan of a write has no such estimate. */
   private static final Duration HEDGE_DELAY = Duration.ofMillis(50);
 
-  /** The purpose of a call identifies the step that made it. */
-  private static final Purpose PLAIN_STEP = Purpose.QUERY;
-
-  private static final Purpose OVERWRITE_STEP = Purpose.REPAIR;
-
   private final Operation.Write write;
-  private final Coordination plainWrite;
-  private @Nullable Coordination overwrite;
+  private boolean isOverwriting;
 
   /** Whether a replica has refused the plain write because of a future version. */
   private boolean isBlocked;
 
-  /** The timers of both steps, indexed by the number that the caller reports. */
-  private final List<Timer> timers = new ArrayList<>();
-
-  private record Timer(Purpose step, int timerId) {}
-
   OverwritingCoordination(Operation.Write write, CoordinationContext context) {
     super(context);
     this.write = write;
-    this.plainWrite = Coordination.of(write, context);
-  }
-
-  private Coordination coordinationOf(Purpose step) {
-    return step == PLAIN_STEP ? plainWrite : Objects.requireNonNull(overwrite);
   }
 
   @Override
   void askFirst() {
-    forwardEffects(PLAIN_STEP, plainWrite.begin());
+    nested.begin(Coordination.of(write, context), this::onPlainResult);
   }
 
   @Override
@@ -64,48 +44,30 @@ final class OverwritingCoordination extends Coordination {
       isBlocked = true;
       calls.wakeAfter(OVERWRITE_TIMER_ID, HEDGE_DELAY);
     }
-    forwardEffects(call.purpose(), coordinationOf(call.purpose()).onReply(call.round(), reply));
+    super.onReply(call, reply);
   }
 
   @Override
   void wakeUp(int timerId) {
-    if (timerId == OVERWRITE_TIMER_ID) {
+    if (!nested.wakeUp(timerId)) {
       beginOverwrite();
-      return;
-    }
-    Timer timer = timers.get(timerId);
-    forwardEffects(timer.step, coordinationOf(timer.step).onWake(timer.timerId));
-  }
-
-  private void forwardEffects(Purpose step, List<CoordinatorEffect> effects) {
-    for (CoordinatorEffect effect : effects) {
-      switch (effect) {
-        case CoordinatorEffect.Ask(int call, int replica, var request, var unused) ->
-            calls.ask(replica, step, call, request);
-        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> {
-          calls.wakeAfter(timers.size(), delay);
-          timers.add(new Timer(step, timerId));
-        }
-        case CoordinatorEffect.Answer(var response) when step == PLAIN_STEP ->
-            onPlainResult(response);
-        case CoordinatorEffect.Answer(var response) -> calls.answer(resultOfOverwrite(response));
-      }
     }
   }
 
   private void onPlainResult(StorageResponse response) {
     if (isBlocked && response instanceof StorageResponse.Refused) {
       beginOverwrite();
-    } else if (overwrite == null) {
+    } else if (!isOverwriting) {
       calls.answer(response);
     }
   }
 
   private void beginOverwrite() {
-    if (overwrite == null && !calls.isAnswered()) {
+    if (!isOverwriting && !calls.isAnswered()) {
       List<Integer> replicas = context.plan().order();
       ReadPlan plan = new ReadPlan(replicas, replicas.size(), HEDGE_DELAY);
-      overwrite =
+      isOverwriting = true;
+      Coordination overwrite =
           new CompareAndSetCoordination(
               new Overwrite(write),
               new CoordinationContext(
@@ -114,7 +76,7 @@ final class OverwritingCoordination extends Coordination {
                   context.quorum(),
                   plan,
                   context.budget()));
-      forwardEffects(OVERWRITE_STEP, overwrite.begin());
+      nested.begin(overwrite, response -> calls.answer(resultOfOverwrite(response)));
     }
   }
 
@@ -133,15 +95,5 @@ final class OverwritingCoordination extends Coordination {
                       + "; overwriting it failed: "
                       + refusal.message().orElse(refusal.code().name())));
     };
-  }
-
-  @Override
-  void refuse(Refusal refusal) {
-    super.refuse(refusal);
-    // Stop both steps, so that neither begins a write after the deadline.
-    plainWrite.refuse(refusal);
-    if (overwrite != null) {
-      overwrite.refuse(refusal);
-    }
   }
 }

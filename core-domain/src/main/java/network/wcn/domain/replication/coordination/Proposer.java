@@ -52,7 +52,7 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  *
  * @see "docs/internals/compare-and-set.md"
  */
-abstract sealed class Proposer extends Coordination
+abstract sealed class Proposer extends ParentCoordination
     permits CompareAndSetCoordination, KeyCoordination {
   /** After this many ballots the request fails, and the client tries another node. */
   private static final int MAX_BALLOTS = 24;
@@ -103,8 +103,6 @@ abstract sealed class Proposer extends Coordination
 
   private record AcceptingWithdrawal(BallotRound votes) implements State {}
 
-  final NestedCoordinations nested;
-
   private final long jitterSeed;
   private Duration waitedForTurn = Duration.ZERO;
   private State state = new Waiting();
@@ -129,7 +127,6 @@ abstract sealed class Proposer extends Coordination
 
   Proposer(CoordinationContext context, RecordVersion firstBallot, long jitterSeed) {
     super(context);
-    this.nested = new NestedCoordinations(calls);
     this.ballot = firstBallot;
     this.jitterSeed = jitterSeed;
   }
@@ -446,6 +443,5 @@ abstract sealed class Proposer extends Coordination
   @Override
   final void refuse(Refusal refusal) {
     super.refuse(hasProposed || isDelegatedOutcomeUnknown ? refusal.withUnknownOutcome() : refusal);
-    nested.stop(refusal);
   }
 }

@@ -1,11 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
-import java.util.List;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 
 /**
  * Coordinates {@code set_exp} and {@code hset_exp}: reads the expiration from a quorum, and writes
@@ -18,60 +15,33 @@ import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
  *
  * @see "docs/internals/consistency.md#expired-records"
  */
-final class SetExpCoordination extends Coordination {
+final class SetExpCoordination extends ParentCoordination {
 
-  /** The purpose of a call identifies its step. The read's repairs continue during the write. */
-  private static final Purpose READ_STEP = Purpose.CHECK;
-
-  private static final Purpose WRITE_STEP = Purpose.QUERY;
-
-  private final Coordination read;
-  private final Coordination write;
+  private final Operation.SetExp change;
 
   SetExpCoordination(Operation.SetExp change, CoordinationContext context) {
     super(context);
-
-    this.read = Coordination.of(new Operation.GetExp(change.recordKey()), context);
-    this.write = new WriteCoordination(change, context);
+    this.change = change;
   }
 
   @Override
   void askFirst() {
-    forwardEffects(READ_STEP, read.begin());
+    nested.begin(Coordination.of(new Operation.GetExp(change.recordKey()), context), this::onRead);
   }
 
-  @Override
-  void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    Coordination step = call.purpose() == READ_STEP ? read : write;
-    forwardEffects(call.purpose(), step.onReply(call.round(), reply));
-  }
-
-  @Override
-  void wakeUp(int timerId) {
-    forwardEffects(READ_STEP, read.onWake(timerId)); // A write sets no timer.
-  }
-
-  /** Forwards the effects of a step. A call's number within the step is stored as its round. */
-  private void forwardEffects(Purpose step, List<CoordinatorEffect> effects) {
-    for (CoordinatorEffect effect : effects) {
-      switch (effect) {
-        case CoordinatorEffect.Ask(int call, int replica, var request, var unused) ->
-            calls.ask(replica, step, call, request);
-        case CoordinatorEffect.WakeAfter(int timerId, var delay) -> calls.wakeAfter(timerId, delay);
-        case CoordinatorEffect.Answer(
-                StorageResponse.Succeeded(Answer.Expires(var expiration), var unused)) ->
-            writeIfLive(expiration.isPresent());
-        case CoordinatorEffect.Answer(var response) -> calls.answer(response);
-      }
+  private void onRead(StorageResponse response) {
+    if (response instanceof StorageResponse.Succeeded(Answer.Expires(var expiration), var unused)) {
+      writeIfLive(expiration.isPresent());
+    } else {
+      calls.answer(response);
     }
   }
 
   private void writeIfLive(boolean isLive) {
-    if (!isLive) {
+    if (isLive) {
+      nested.begin(new WriteCoordination(change, context), calls::answer);
+    } else {
       calls.answer(WriteCoordination.DONE);
-    } else if (!calls.isAnswered()) {
-
-      forwardEffects(WRITE_STEP, write.begin());
     }
   }
 }

@@ -1,6 +1,5 @@
 package network.wcn.domain.replication.handler;
 
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.MissingShards;
@@ -14,7 +13,6 @@ import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.paxos.FieldScans;
@@ -75,11 +73,7 @@ public sealed interface ReplicaStep {
     @Override
     public StorageResponse answer(
         RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
-      Optional<Refusal> refusal =
-          FormatSwitch.refusalAtDatabase(request.operation(), records::read);
-      if (refusal.isPresent()) {
-        return StorageResponse.of(refusal.get());
-      }
+
       return reads
           .from(records, isOverdue)
           .answerAt(request.operation(), request.metadata(), clockUnixMillis);

@@ -95,11 +95,7 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
     RecordVersion promised =
         state.map(stateRecord -> stateRecord.header().version()).orElse(RecordVersion.NONE);
     RecordVersion ballot = request.ballot();
-    boolean isOutbid =
-        request instanceof ReplicaRequest.Accept
-            ? promised.isAfter(ballot)
-            : !ballot.isAfter(promised);
-    if (isOutbid) {
+    if (isOutbid(ballot, promised, request instanceof ReplicaRequest.Accept)) {
       return new Result(Map.of(), plainVote(promised, isComplete));
     }
     if (request instanceof ReplicaRequest.Accept accept) {
@@ -166,6 +162,11 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
             header -> holds == LogStatus.Holds.SOME || !header.expiration().isPast(nowUnixSeconds))
         .map(header -> new LogStatus(header.payloadVersion(), header.version(), holds))
         .orElse(LogStatus.NONE);
+  }
+
+  /** A prepare needs a ballot above the promised one, and an accept at least that one. */
+  static boolean isOutbid(RecordVersion ballot, RecordVersion promised, boolean isAccept) {
+    return isAccept ? promised.isAfter(ballot) : !ballot.isAfter(promised);
   }
 
   static StorageResponse plainVote(RecordVersion outbidBy, boolean isComplete) {

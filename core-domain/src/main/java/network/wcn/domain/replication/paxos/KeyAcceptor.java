@@ -68,18 +68,17 @@ public record KeyAcceptor(
     boolean isComplete = database.isComplete(stateKey);
     return switch (request) {
       case ReplicaRequest.CommitKey commit -> commit(commit);
-      case ReplicaRequest.AcceptKey accept when !promised.isAfter(ballot) ->
+      case ReplicaRequest.KeyPaxos vote
+          when Acceptor.isOutbid(ballot, promised, vote instanceof ReplicaRequest.AcceptKey) ->
+          new Result(Map.of(), Acceptor.plainVote(promised, isComplete));
+      case ReplicaRequest.AcceptKey accept ->
           new Result(
               Map.of(stateKey, stateOf(accept.log())),
               Acceptor.plainVote(RecordVersion.NONE, isComplete));
-      case ReplicaRequest.PrepareKey prepare when ballot.isAfter(promised) ->
+      case ReplicaRequest.PrepareKey prepare ->
           new Result(
               Map.of(stateKey, StoredRecord.bareExpiration(Acceptor.expirationOf(ballot), ballot)),
               ReplicaMessages.reply(promise(prepare, records, isComplete)));
-      case ReplicaRequest.AcceptKey unused ->
-          new Result(Map.of(), Acceptor.plainVote(promised, isComplete));
-      case ReplicaRequest.PrepareKey unused ->
-          new Result(Map.of(), Acceptor.plainVote(promised, isComplete));
     };
   }
 

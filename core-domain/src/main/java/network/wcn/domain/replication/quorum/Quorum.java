@@ -20,14 +20,17 @@ import network.wcn.domain.operation.Operation;
 public sealed interface Quorum permits MajorityQuorum, JointQuorum {
   /** Returns the quorum that {@code operation} needs at {@code nowUnixNanos}. */
   static Quorum of(ClusterView view, Operation operation, long nowUnixNanos) {
-    ShardId shard = ShardId.of(operation.key());
+    return of(view, ShardId.of(operation.key()), view.schedule().needsJointQuorum(nowUnixNanos));
+  }
+
+  /**
+   * Returns the quorum of a shard, before or after the switch to a migration's keyspace version.
+   */
+  static Quorum of(ClusterView view, ShardId shard, boolean hasSwitched) {
     ReplicaSet current = view.primaryReplicas(shard);
     MajorityQuorum primary = new MajorityQuorum(current.slots());
     Optional<ReplicaSet> next = view.migratingReplicas(shard);
-    boolean isMoving =
-        next.isPresent()
-            && view.schedule().needsJointQuorum(nowUnixNanos)
-            && !current.hasSameSlots(next.get());
+    boolean isMoving = next.isPresent() && hasSwitched && !current.hasSameSlots(next.get());
     return isMoving ? new JointQuorum(primary, new MajorityQuorum(next.get().slots())) : primary;
   }
 

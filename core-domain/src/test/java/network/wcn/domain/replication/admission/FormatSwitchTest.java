@@ -2,7 +2,6 @@ package network.wcn.domain.replication.admission;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.identity.Namespace;
@@ -10,13 +9,8 @@ import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
-import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.HeaderTtl;
-import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import org.junit.jupiter.api.Test;
@@ -58,22 +52,5 @@ class FormatSwitchTest {
     assertThat(FormatSwitch.mayList(note, MAP.namespace(), BEFORE)).isTrue();
     assertThat(FormatSwitch.mayList(note, MAP.namespace(), AFTER)).isFalse();
     assertThat(FormatSwitch.mayList(other, MAP.namespace(), AFTER)).isTrue();
-  }
-
-  @Test
-  void aDatabaseRefusesTheNoteOfAMapWhoseTtlIsInItsHeader() {
-    RecordVersion version = new RecordVersion(1);
-    Expiration ofMap = new Expiration(60);
-    var ttl = Optional.of(new HeaderTtl(ofMap, version, /* hasCopies= */ false));
-    StoredRecord header =
-        new MapState(new MapHeader(/* isSet= */ false, ofMap), ttl, MapState.Purge.DONE)
-            .toRecord(version);
-    Operation.Read use = new Operation.GetExp(LegacyTtl.noteOf(MAP));
-
-    assertThat(FormatSwitch.refusalAtDatabase(use, _ -> Optional.empty())).isEmpty();
-    assertThat(
-            FormatSwitch.refusalAtDatabase(
-                use, key -> Optional.of(header).filter(_ -> key.equals(MapHeader.keyOf(MAP)))))
-        .isPresent();
   }
 }

@@ -13,8 +13,8 @@ final class KeyBugs {
               "aPromiseForAKeyIsNotKept",
               1,
               "KeyAcceptor",
-              "when !promised.isAfter(ballot)",
-              "when !ballot.isNone()"),
+              "Acceptor.isOutbid(",
+              "vote instanceof ReplicaRequest.PrepareKey && Acceptor.isOutbid("),
           bug(
               "anUncommittedUpdateIsDropped",
               0,

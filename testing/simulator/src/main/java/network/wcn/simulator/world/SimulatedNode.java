@@ -34,7 +34,6 @@ import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
@@ -365,8 +364,7 @@ public final class SimulatedNode {
     }
     Optional<Refusal> refusal =
         NodeRights.check(view, caller, RequestSummary.of(request), clock.unixNanos())
-            .or(() -> NodeRights.refusalInKeySpace(view, request))
-            .or(() -> FormatSwitch.refusalAtReplica(request.operation(), view.releases()));
+            .or(() -> NodeRights.refusalInKeySpace(view, request));
     if (refusal.isPresent()) {
       answer.accept(StorageResponse.of(refusal.get()));
       return;

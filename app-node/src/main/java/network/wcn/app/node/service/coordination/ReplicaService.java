@@ -18,11 +18,8 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapTtl;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.CallHandler;
 import network.wcn.port.rpc.InboundCall;
@@ -102,10 +99,7 @@ public final class ReplicaService implements RpcService {
       call.fail();
       return;
     }
-    Optional<Refusal> refusal =
-        refusal(call.peer(), request)
-            .or(() -> refusalInKeySpace(call))
-            .or(() -> refusalOfFormat(call));
+    Optional<Refusal> refusal = refusal(call.peer(), request).or(() -> refusalInKeySpace(call));
     if (refusal.isPresent()) {
       refuse(call, refusal.get());
       return;
@@ -133,18 +127,6 @@ public final class ReplicaService implements RpcService {
       }
     }
     return Optional.empty();
-  }
-
-  /** Decodes only the requests for TTL notes. */
-  private Optional<Refusal> refusalOfFormat(InboundCall call) {
-    NetworkReleases releases = views.view().releases();
-    boolean mayBeRefused =
-        call.method().equals(StorageMethod.GET_EXP)
-            && StorageCodec.keyStartsWith(call.request(), MapTtl.NOTE_PREFIX);
-    return mayBeRefused
-        ? FormatSwitch.refusalAtReplica(
-            StorageCodec.decodeRequest(call.method(), call.request()).operation(), releases)
-        : Optional.empty();
   }
 
   private static OperatorLink.Listener relayingTo(InboundCall call) {

@@ -1,7 +1,6 @@
 package network.wcn.app.node.service.coordination;
 
 import static network.wcn.app.node.service.TestNetwork.NAMESPACE;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.app.node.service.FakeReplicas;
@@ -27,19 +25,14 @@ import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.KeySpaceRegistry;
-import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
@@ -54,7 +47,6 @@ import network.wcn.port.time.Ticker;
 import network.wcn.tck.rpc.RecordedCall;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.onchain.KeySpaceSettings;
-import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -143,34 +135,6 @@ class ReplicaServiceTest {
     assertEquals(Refusal.keyspaceVersionMismatch(), refusalOf(serve(NODE, OptionalLong.of(1))));
     assertEquals(Refusal.keyspaceVersionMismatch(), refusalOf(serve(NODE, OptionalLong.empty())));
     assertEquals(List.of(), database.calls());
-  }
-
-  @Test
-  void aReplicaServesTtlNotesOnlyUntilItKnowsOfTheFinalization() {
-    MapKey map = new MapKey(NAMESPACE, Bytes.utf8("hash"));
-    Operation note = new Operation.GetExp(LegacyTtl.noteOf(map));
-    Operation step = new Operation.ReadKey(KeySelection.of(map));
-
-    assertThat(Stream.of(note, step).filter(this::reachesDatabase)).containsExactly(note, step);
-    network
-        .cluster()
-        .apply(
-            TestNetwork.OWNER,
-            new ContractCall.UpdateSettings(
-                ReleaseSettings.appliedTo(
-                    network.view().contract().settings(),
-                    NetworkReleases.NONE.finalizing(new Release(0, 8, 0)))));
-    assertThat(Stream.of(note, step).filter(this::reachesDatabase)).containsExactly(step);
-  }
-
-  private boolean reachesDatabase(Operation operation) {
-    int before = database.calls().size();
-    service.serve(
-        RecordedCall.of(
-            NODE,
-            new StorageRequest(operation, OptionalLong.of(0), Optional.empty()),
-            TestNetwork.soon()));
-    return database.calls().size() > before;
   }
 
   @Test

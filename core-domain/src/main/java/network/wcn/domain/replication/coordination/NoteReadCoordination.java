@@ -1,0 +1,60 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
+
+/**
+ * Reads a {@linkplain MapTtl TTL note} at a node that knows of no finalized release 0.8.0, and
+ * meanwhile the header of the note's map. A header in the new format shows that the node is behind,
+ * so the read is refused. Only the map's replicas can tell: the note is in another shard, whose
+ * nodes may all be behind too.
+ */
+final class NoteReadCoordination extends ParentCoordination {
+
+  private final Operation.GetExp read;
+  private final MapHeaderAgreement headerRead;
+  private Optional<StorageResponse> note = Optional.empty();
+  private boolean mayUseNote;
+
+  NoteReadCoordination(Operation.GetExp read, CoordinationContext context, ClusterView view) {
+    super(context);
+    this.read = read;
+    MapKey map = new MapKey(read.namespace(), MapTtl.mapOfNote(read.key()).orElseThrow());
+    CoordinationContext ofMap = context.forShard(ShardId.of(map.key()), view);
+    // Our replicas append the header to any field, and the reference understands this read too.
+    Operation.GetExp anyField = new Operation.GetExp(map.field(Bytes.empty()));
+    this.headerRead =
+        MapHeaderAgreement.ofStored(map, ofMap, () -> new RecordReadCoordination(anyField, ofMap));
+  }
+
+  @Override
+  void askFirst() {
+    nested.begin(Coordination.of(read, context), this::onNote);
+    nested.begin(headerRead, this::onHeader);
+  }
+
+  private void onNote(StorageResponse response) {
+    note = Optional.of(response);
+    if (mayUseNote) {
+      calls.answer(response);
+    }
+  }
+
+  private void onHeader(StorageResponse response) {
+    if (response instanceof StorageResponse.Refused) {
+      calls.answer(response);
+    } else if (headerRead.mapState().isFormat2()) {
+      refuse(FormatSwitch.NODE_IS_BEHIND);
+    } else {
+      mayUseNote = true;
+      note.ifPresent(calls::answer);
+    }
+  }
+}

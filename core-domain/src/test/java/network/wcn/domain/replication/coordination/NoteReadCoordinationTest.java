@@ -1,0 +1,56 @@
+package network.wcn.domain.replication.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.domain.replication.quorum.MajorityQuorum;
+import network.wcn.domain.replication.quorum.ReadPlan;
+import org.junit.jupiter.api.Test;
+
+/** The coordinator's view has no finalized release in these tests. */
+class NoteReadCoordinationTest {
+
+  private static final Operation READ_NOTE =
+      new Operation.GetExp(LegacyTtl.noteOf(ReplicatedMap.KEY));
+
+  private final ReplicatedMap hash = new ReplicatedMap();
+
+  @Test
+  void theNoteOfAMapWithoutAHeaderIsServed() {
+    StoredRecord note = StoredRecord.value(Bytes.empty(), hash.in(50), hash.clientTime());
+    hash.replicas.store(LegacyTtl.noteOf(ReplicatedMap.KEY), note, 0, 1, 2);
+
+    assertThat(hash.replicas.answerOf(READ_NOTE))
+        .isEqualTo(new Answer.Expires(Optional.of(hash.in(50))));
+  }
+
+  @Test
+  void aHeaderOnTheReplicasOfTheMapRefusesANoteThatIsStoredElsewhere() {
+    hash.fill(3, Expiration.NEVER);
+    hash.replicas.stop(0, 1);
+    hash.update(map -> map.expire(hash.in(100)));
+    hash.replicas.stop(3, 4);
+    List<Integer> ofNote = List.of(0, 1, 5);
+    CoordinationContext context =
+        new CoordinationContext(
+            0,
+            hash.replicas.now,
+            new MajorityQuorum(ofNote),
+            ReadPlan.ofAll(ofNote),
+            hash.replicas);
+
+    assertThat(
+            hash.replicas.run(
+                READ_NOTE, _ -> Coordination.of(READ_NOTE, context, hash.replicas.view)))
+        .isEqualTo(StorageResponse.of(FormatSwitch.NODE_IS_BEHIND));
+  }
+}
