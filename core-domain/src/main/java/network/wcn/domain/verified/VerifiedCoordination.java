@@ -32,7 +32,7 @@ import network.wcn.domain.replication.coordination.CoordinatorEffect;
  * latest when all calls are reported. After a refusal that may be retried, make a new attempt with
  * the same operation. Not thread-safe.
  *
- * @see "docs/use/verified-namespaces.md#why-it-is-correct"
+ * @see "docs/internals/threats.md#why-verified-namespaces-are-correct"
  */
 public final class VerifiedCoordination {
   /** How long a write-back waits for the last replica, whose reply often makes it unnecessary. */

@@ -13,7 +13,7 @@ import network.wcn.domain.membership.ContractView;
  * they do not agree, it polls its bootstrap nodes. From those it accepts only a later view, because
  * they are fewer and may lag. Each poll is one {@link ViewVote}.
  *
- * @see "docs/use/verified-namespaces.md#why-it-is-correct"
+ * @see "docs/internals/threats.md#why-verified-namespaces-are-correct"
  */
 public final class ViewRefresh {
   /**

@@ -18,7 +18,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  *
  * @param source see {@link CopySource#name}
  * @param progress how far the copy is
- * @see "docs/deploy/switching.md#files"
+ * @see "docs/reference/data-files.md#switches-and-imports"
  */
 public record Checkpoint(String source, CopyProgress progress) {
   private static final String FILE = "IMPORT";

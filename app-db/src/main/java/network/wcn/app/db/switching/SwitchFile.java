@@ -18,7 +18,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  * @param reference the other database
  * @param bytesPerSecond the read rate limit of the copy; 0 for no limit
  * @param missingSince {@link LocalDatabase#missingSince} when the copy began
- * @see "docs/deploy/switching.md#files"
+ * @see "docs/reference/data-files.md#switches-and-imports"
  */
 record SwitchFile(
     SwitchState state, DatabaseAddress reference, long bytesPerSecond, long missingSince) {

@@ -25,7 +25,7 @@ import network.wcn.port.time.Deadline;
  * never from a single node. The vote is repeated whenever there is a hint that the view has
  * changed. Thread-safe.
  *
- * @see "docs/use/verified-namespaces.md#why-it-is-correct"
+ * @see "docs/internals/threats.md#why-verified-namespaces-are-correct"
  */
 final class AgreedView implements AutoCloseable {
   private static final Duration POLL_TIMEOUT = Duration.ofSeconds(2);
