@@ -340,7 +340,10 @@ public final class RepairSession {
         isPeerConfirmed = false;
       } else if (dispute.isOurs) {
         // The read could not replace our stale value yet, so the session has to be repeated.
-        hasFetchedAll &= found.isEmpty() || !isOutvoted(dispute.record, found);
+        hasFetchedAll &=
+            found.isEmpty()
+                || dispute.record.header().version().isAfter(found.get().version())
+                || !isOutvoted(dispute.record, found);
       } else if (!isOutvoted(dispute.record, found)) {
         missed.add(new RepairReply.Row(dispute.key, dispute.record));
       } else {
@@ -356,11 +359,7 @@ public final class RepairSession {
 
   private static boolean isOutvoted(StoredRecord record, Optional<LiveRecord> found) {
     boolean isValue = record.header().kind() == PayloadKind.VALUE;
-    return found
-        .map(live ->
-            !record.header().version().isAfter(live.version())
-                && !(isValue && live.value().equals(record.payload())))
-        .orElse(isValue);
+    return found.map(live -> !(isValue && live.value().equals(record.payload()))).orElse(isValue);
   }
 
   private static Step peerFailure(RepairReply reply) {

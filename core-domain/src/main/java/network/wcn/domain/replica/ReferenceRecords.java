@@ -25,29 +25,43 @@ public final class ReferenceRecords {
    * ReferenceOrigin} keeps real deletes in force.
    */
   public static boolean isAmbiguousDelete(RecordHeader header) {
-    return header.kind() == PayloadKind.TOMBSTONE
-        && header.payloadVersion().equals(header.version());
+    return header.kind() == PayloadKind.TOMBSTONE && hasOneVersion(header);
   }
 
   /**
-   * Returns whether only a majority can tell which of two copies is right, because the same TTL
-   * change may have been applied to different values.
+   * Returns whether only a majority can tell which of two copies is right, because the winner may
+   * owe its version to a TTL change.
    *
    * @param winner the copy that a merge would choose
    * @param hasOrigin whether one of the two databases has a recent {@link ReferenceOrigin}
    */
   public static boolean areDisputed(StoredRecord loser, StoredRecord winner, boolean hasOrigin) {
-    RecordHeader header = winner.header();
-    boolean hasOneVersion = header.payloadVersion().equals(header.version());
-    boolean haveSameTtlChange =
-        loser.header().version().equals(header.version())
-            && loser.header().expiration().equals(header.expiration());
-    // A later TTL change hides where the winner's value has its version from.
     return !valueOf(loser).equals(valueOf(winner))
-        && (hasOneVersion ? haveSameTtlChange : hasOrigin);
+        && (hasOrigin || isUnderSameTtlChange(winner.header(), loser.header()));
   }
 
-  private static Optional<Bytes> valueOf(StoredRecord record) {
+  /**
+   * Returns whether {@code other} shows that {@code copy} has its one version from a TTL change.
+   * Releases before 0.8.0 have taken such copies from the reference, and left no origin that lasts.
+   */
+  public static boolean hasVersionOfTtlChange(RecordHeader copy, RecordHeader other) {
+    boolean isNoPlainDelete =
+        isAmbiguousDelete(copy) && !copy.equals(StoredRecord.tombstone(copy.version()).header());
+    return isUnderSameTtlChange(copy, other) && (isNoPlainDelete || !hasOneVersion(other));
+  }
+
+  private static boolean isUnderSameTtlChange(RecordHeader copy, RecordHeader other) {
+    return hasOneVersion(copy)
+        && other.version().equals(copy.version())
+        && other.expiration().equals(copy.expiration());
+  }
+
+  private static boolean hasOneVersion(RecordHeader header) {
+    return header.payloadVersion().equals(header.version());
+  }
+
+  /** Returns what a copy votes for: its value, or none. */
+  public static Optional<Bytes> valueOf(StoredRecord record) {
     return record.header().kind() == PayloadKind.VALUE
         ? Optional.of(record.payload())
         : Optional.empty();

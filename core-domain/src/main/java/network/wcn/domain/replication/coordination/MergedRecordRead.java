@@ -131,9 +131,7 @@ final class MergedRecordRead {
    * Computes the merged record and repairs the replicas. Returns false if more replies are needed.
    */
   private boolean resolve() {
-    Optional<ReplicaState.Resolution> resolution =
-        ReferenceValueVote.applyMajority(states, context.quorum(), context.nowUnixSeconds())
-            .flatMap(settled -> paused.resolve(settled, context.quorum()));
+    Optional<ReplicaState.Resolution> resolution = paused.resolve(states, context.quorum());
     resolution.ifPresent(decided -> {
       merged = decided.record();
       states.forEach(this::bringUpToDate);

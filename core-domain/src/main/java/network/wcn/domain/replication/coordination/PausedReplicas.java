@@ -46,13 +46,20 @@ final class PausedReplicas {
     return gcHorizonSeconds.getOrDefault(replica, nowUnixSeconds);
   }
 
-  /** Calls {@link ReplicaState#resolve} with the GC horizon that these replicas allow. */
+  /**
+   * Takes a {@link ReferenceValueVote}, and calls {@link ReplicaState#resolve} with the GC horizon
+   * that these replicas allow.
+   */
   Optional<ReplicaState.Resolution> resolve(Map<Integer, ReplicaState> replies, Quorum quorum) {
-    long horizonSeconds =
-        gcHorizonSeconds.isEmpty()
-            ? nowUnixSeconds
-            : gcHorizonOfMajority(replies, quorum.primary());
-    return ReplicaState.resolve(replies, quorum, nowUnixSeconds, horizonSeconds);
+    return ReferenceValueVote.applyMajority(replies, quorum, nowUnixSeconds)
+        .flatMap(settled ->
+            ReplicaState.resolve(
+                settled,
+                quorum,
+                nowUnixSeconds,
+                gcHorizonSeconds.isEmpty()
+                    ? nowUnixSeconds
+                    : gcHorizonOfMajority(settled, quorum.primary())));
   }
 
   /**

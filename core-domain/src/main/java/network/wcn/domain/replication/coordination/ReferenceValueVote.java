@@ -2,10 +2,12 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -13,11 +15,13 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceRecords;
+import network.wcn.domain.replication.paxos.DecisionLog;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 
 /**
- * Lets the majority choose when replicas return different values with the same, greatest version.
+ * Lets the majority choose when the value that would win a merge may owe its version to a TTL
+ * change.
  *
  * <p>The reference has one version for value and expiration. If a replica of the reference misses a
  * {@code set} and then gets a {@code set_exp}, it returns the old value with the newest version. A
@@ -37,13 +41,47 @@ final class ReferenceValueVote {
    */
   static Optional<Map<Integer, ReplicaState>> applyMajority(
       Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
-    MajorityQuorum set = quorum.primary();
     Map<Integer, ReplicaState> renewed = withLatestTtlChange(replies);
     List<ReplicaState> newestStates = withGreatestVersion(renewed);
-    if (newestStates.stream().noneMatch(ReplicaState::mayBeOfReference)
-        || newestStates.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {
+    if (newestStates.stream().noneMatch(state -> isSuspect(state, newestStates, nowUnixSeconds))) {
       return Optional.of(replies);
     }
+    // A value with one holder is also contested by the replicas that may lack its TTL change.
+    Optional<Bytes> newestValue = valueOf(newestStates.getFirst());
+    Set<Integer> lacking = new HashSet<>(replies.keySet());
+    lacking.removeIf(replica ->
+        valueOf(replies.getOrDefault(replica, ReplicaState.NOTHING)).equals(newestValue));
+    boolean isAlone = newestStates.size() == 1 && lacking.size() == replies.size() - 1;
+    List<ReplicaState> rivals = isAlone ? newestFirst(renewed) : newestStates;
+    if (rivals.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {
+      return Optional.of(replies);
+    }
+    if (isAlone && !quorum.isReachedBy(lacking)) {
+      return Optional.empty(); // The value may have been acknowledged.
+    }
+    // A compare-and-set backdates its version, and can be committed as long as its log lives.
+    long inFlightSeconds = isAlone ? 2 * DecisionLog.LIFETIME_SECONDS : Retention.LEEWAY_SECONDS;
+    return vote(replies, renewed, rivals, quorum, nowUnixSeconds - inFlightSeconds);
+  }
+
+  private static boolean isSuspect(
+      ReplicaState state, List<ReplicaState> others, long nowUnixSeconds) {
+    RecordHeader header = headerOf(state);
+    return state.mayBeOfReference()
+        || (!header.expiration().isPast(nowUnixSeconds)
+            && others.stream()
+                .anyMatch(other ->
+                    !valueOf(other).equals(valueOf(state))
+                        && ReferenceRecords.hasVersionOfTtlChange(header, headerOf(other))));
+  }
+
+  private static Optional<Map<Integer, ReplicaState>> vote(
+      Map<Integer, ReplicaState> replies,
+      Map<Integer, ReplicaState> renewed,
+      List<ReplicaState> rivals,
+      Quorum quorum,
+      long inFlightSinceSeconds) {
+    MajorityQuorum set = quorum.primary();
     List<Optional<Bytes>> votes =
         set.replicas().stream()
             .filter(replies::containsKey)
@@ -52,19 +90,17 @@ final class ReferenceValueVote {
             .toList();
     int outstanding = set.replicas().size() - votes.size();
     boolean isUndecided = false;
-    for (ReplicaState candidate : newestStates) {
+    for (ReplicaState candidate : rivals) {
       int holders = Collections.frequency(votes, valueOf(candidate));
       if (holders >= set.required()) {
         // While a shard moves, the old set may have missed writes, so its vote is not made final.
         ReplicaState winner =
             quorum instanceof MajorityQuorum
-                ? overriding(candidate, newestStates, nowUnixSeconds)
+                ? overriding(candidate, rivals, inFlightSinceSeconds)
                 : candidate;
         Map<Integer, ReplicaState> settled = new LinkedHashMap<>(renewed);
         settled.replaceAll((unused, state) ->
-            newestStates.contains(state) && !valueOf(state).equals(valueOf(candidate))
-                ? winner
-                : state);
+            rivals.contains(state) && !valueOf(state).equals(valueOf(candidate)) ? winner : state);
         return Optional.of(settled);
       }
       isUndecided |= holders + outstanding >= set.required();
@@ -113,18 +149,19 @@ final class ReferenceValueVote {
    * that the majority merely lacks, because no replica has shown a delete.
    */
   private static ReplicaState overriding(
-      ReplicaState candidate, List<ReplicaState> newestStates, long nowUnixSeconds) {
+      ReplicaState candidate, List<ReplicaState> rivals, long inFlightSinceSeconds) {
     ReplicaState majority =
-        newestStates.stream()
+        rivals.stream()
             .filter(state -> state.exact() && valueOf(state).equals(valueOf(candidate)))
+            .filter(state -> versionOf(state).equals(versionOf(candidate)))
             .max(Comparator.comparing(state -> headerOf(state).payloadVersion()))
             .orElse(candidate);
     RecordHeader header = headerOf(majority);
     Optional<RecordVersion> outvoted =
-        newestStates.stream()
+        rivals.stream()
             .filter(state -> !valueOf(state).equals(valueOf(majority)))
             .map(state -> headerOf(state).payloadVersion())
-            .filter(version -> version.unixSeconds() + Retention.LEEWAY_SECONDS < nowUnixSeconds)
+            .filter(version -> version.unixSeconds() < inFlightSinceSeconds)
             .max(RecordVersion::compareTo);
     if (outvoted.isEmpty()
         || header.kind() == PayloadKind.NONE
@@ -147,6 +184,13 @@ final class ReferenceValueVote {
     return state.record().orElseThrow().header();
   }
 
+  private static List<ReplicaState> newestFirst(Map<Integer, ReplicaState> replies) {
+    return replies.values().stream()
+        .filter(state -> state.record().isPresent())
+        .sorted(Comparator.comparing((ReplicaState state) -> headerOf(state).version()).reversed())
+        .toList();
+  }
+
   /** Returns the states that have the greatest version. */
   private static List<ReplicaState> withGreatestVersion(Map<Integer, ReplicaState> replies) {
     Optional<RecordVersion> greatest =
@@ -163,9 +207,6 @@ final class ReferenceValueVote {
   }
 
   private static Optional<Bytes> valueOf(ReplicaState state) {
-    return state
-        .record()
-        .filter(record -> record.header().kind() == PayloadKind.VALUE)
-        .map(StoredRecord::payload);
+    return state.record().flatMap(ReferenceRecords::valueOf);
   }
 }

@@ -44,7 +44,7 @@ public record DecisionLog(
       new DecisionLog(Optional.empty(), List.of(), RecordVersion.NONE);
 
   /** How long a log outlives its last ballot, and how long its write is kept in it. */
-  static final long LIFETIME_SECONDS = 3_600;
+  public static final long LIFETIME_SECONDS = 3_600;
 
   static final int MAX_DECISIONS = 256;
 

@@ -4,10 +4,12 @@ import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -20,6 +22,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas 0 and 1 have missed a write, and then get a new expiration for their old value. */
@@ -251,5 +254,55 @@ class ReferenceValueVoteTest {
     assertEquals(
         "acknowledged",
         ((Answer.Page) group.answer()).page().entries().getFirst().record().value().toUtf8());
+  }
+
+  @Test
+  void aStaleValueIsOutvotedByReplicasThatLackItsTtlChange() {
+    missWriteAndProlongOn(0);
+    group.store(single(), value("acknowledged", 2), 1);
+    group.makePlain(0);
+
+    get();
+
+    assertEquals("acknowledged", answer());
+    assertNothingIsLost();
+  }
+
+  @Test
+  void aBackdatedCommitInFlightIsNotUndone() {
+    StoredRecord chosen = value("acknowledged", -300_000_000);
+    group.store(single(), value("previous", -7_200_000_000L), 0, 1, 2, 3, 4);
+    group.store(single(), chosen, 0);
+    group.makePlain(0);
+
+    get();
+    group.store(single(), chosen, 1, 2, 3, 4);
+
+    assertNothingIsLost();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TOMBSTONE, false", "TOMBSTONE, true", "VALUE, false", "VALUE, true"})
+  void whatAnEarlierReleaseHasCopiedIsOutvotedAfterTheReferenceHasLeft(
+      PayloadKind kind, boolean isPage) {
+    RecordKey field = ReplicaGroup.field("f");
+    RecordVersion anHourAgo = version(-3_600_000_000L);
+    Expiration expiration = NEW_EXPIRATION.header().expiration();
+    group.store(field, value("acknowledged", -7_200_000_000L), 1, 2, 3, 4);
+    group.store(field, StoredRecord.bareExpiration(expiration, anHourAgo), 1, 2, 3, 4);
+    group.store(
+        field,
+        new StoredRecord(new RecordHeader(kind, anHourAgo, expiration, anHourAgo), Bytes.empty()),
+        0);
+
+    group.beginWithThree(
+        isPage
+            ? new Operation.HScan(new MapKey(field.namespace(), field.key()), 10, Optional.empty())
+            : new Operation.Get(field));
+    group.settle();
+
+    assertThat(IntStream.range(0, 5))
+        .map(replica -> group.replica(replica).read(field).orElseThrow().payload().toUtf8())
+        .containsOnly("acknowledged");
   }
 }
