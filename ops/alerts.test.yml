@@ -493,6 +493,19 @@ tests:
       - {alertname: WcnUpgradeRequired, eval_time: 150m}
       - {alertname: WcnUpgradeOverdue, eval_time: 150m}
 
+  - name: only a long wait for a finalized block is reported
+    interval: 1m
+    input_series:
+      - {series: 'wcn_node_awaiting_safe_block{instance="node"}', values: "1x70"}
+    alert_rule_test:
+      - {alertname: WcnAwaitingFinality, eval_time: 40m}
+      - alertname: WcnAwaitingFinality
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {instance: node}
+            exp_annotations:
+              summary: "node waits for a finalized block before it drops or copies shards. Check its providers, or set RPC_FINALITY_BLOCKS if the chain has no such block."
+
   - name: a machine that knows nothing of finalizing is too old by what its peers report
     interval: 1m
     input_series:

@@ -208,6 +208,11 @@ groups:
         for: 20m # An idle node compares them every 15 minutes.
         annotations:
           summary: "{{ $labels.provider }} fails, or shows {{ $labels.instance }} another cluster view than its other providers do. Replace the wrong one."
+      - alert: WcnAwaitingFinality
+        expr: wcn_node_awaiting_safe_block == 1
+        for: 1h
+        annotations:
+          summary: "{{ $labels.instance }} waits for a finalized block before it drops or copies shards. Check its providers, or set RPC_FINALITY_BLOCKS if the chain has no such block."
       - alert: WcnSignerOutOfMoney
         expr: wcn_chain_signer_balance_ether < 0.001
         for: 15m # The node looks every 10 minutes.

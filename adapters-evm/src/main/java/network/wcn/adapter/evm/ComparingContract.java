@@ -72,13 +72,18 @@ public final class ComparingContract implements ClusterContract {
       OperatorId contract,
       List<URI> compared,
       int required,
+      Optional<Integer> finalityBlocks,
       Metrics metrics) {
     Map<String, ClusterContract> byProvider = new HashMap<>();
     for (URI url : compared) {
       byProvider.put(
           ProviderUrl.name(url),
           new EvmClusterContract(
-              settings.withOnlyProvider(url), contract, Optional.empty(), Metrics.none()));
+              settings.withOnlyProvider(url),
+              contract,
+              Optional.empty(),
+              finalityBlocks,
+              Metrics.none()));
     }
     return new ComparingContract(anyProvider, byProvider, required, metrics);
   }
@@ -99,7 +104,7 @@ public final class ComparingContract implements ClusterContract {
         .version();
   }
 
-  /** Honest providers differ in their safe block, so a difference is not reported. */
+  /** Honest providers differ in their finalized block, so a difference is not reported. */
   @Override
   public ContractView safeView() {
     return new Poll(_ -> {}).run(ClusterContract::safeView);

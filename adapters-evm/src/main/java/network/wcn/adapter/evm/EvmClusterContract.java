@@ -57,6 +57,21 @@ public final class EvmClusterContract implements ClusterContract {
    */
   public EvmClusterContract(
       EvmSettings settings, OperatorId contract, Optional<ChainSigner> signer, Metrics metrics) {
+    this(settings, contract, signer, Optional.empty(), metrics);
+  }
+
+  /**
+   * Makes a connection with its own rule for {@link #safeView}.
+   *
+   * @param finalityBlocks how many later blocks make a block final; if empty, the chain's {@code
+   *     finalized} block decides
+   */
+  public EvmClusterContract(
+      EvmSettings settings,
+      OperatorId contract,
+      Optional<ChainSigner> signer,
+      Optional<Integer> finalityBlocks,
+      Metrics metrics) {
     this.settings = settings;
     this.contract = contract;
     this.signer = signer;
@@ -68,7 +83,7 @@ public final class EvmClusterContract implements ClusterContract {
             () -> subscriptions.forEach(EvmSubscription::hint),
             metrics);
     this.reader = new ChainReader(chain, contract, metrics);
-    this.safeReader = new SafeViewReader(chain, contract);
+    this.safeReader = new SafeViewReader(chain, contract, finalityBlocks);
     this.sender = signer.map(key -> new TransactionSender(chain, key, settings, metrics));
     this.balance = sender.map(account -> new LowBalanceWarning(account, metrics));
   }
@@ -89,7 +104,7 @@ public final class EvmClusterContract implements ClusterContract {
   }
 
   /**
-   * A development chain mines only for a transaction, so its last blocks would never become safe.
+   * A development chain mines only for a transaction, so its last blocks would never be finalized.
    */
   @Override
   public ContractView safeView() {

@@ -13,33 +13,43 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.port.cluster.ChainException;
 
 /**
- * Reads the contract's view in a block that the chain calls safe, or else finalized.
+ * Reads the contract's view in the chain's finalized block.
  *
  * <p>A provider that is not an archive node may have pruned the state of that block. This class
- * then remembers the view of the newest block, and returns it once that block has become safe.
+ * then remembers the view of the newest block, and returns it once that block is finalized.
  */
 final class SafeViewReader {
   private record Observation(Block block, ContractView view) {}
 
   private final Providers providers;
   private final OperatorId contract;
+  private final Optional<Integer> finalityBlocks;
   private volatile Optional<Observation> pending = Optional.empty();
   private volatile Optional<ContractView> newestSafe = Optional.empty();
 
-  SafeViewReader(Providers providers, OperatorId contract) {
+  SafeViewReader(Providers providers, OperatorId contract, Optional<Integer> finalityBlocks) {
     this.providers = providers;
     this.contract = contract;
+    this.finalityBlocks = finalityBlocks;
   }
 
   ContractView read() {
     Block safe =
-        providers
-            .probe(Queries.safeHead(), providers.count())
-            .orElseThrow(() -> new ChainException("no provider reports a safe or finalized block"));
+        finalizedBlock()
+            .orElseThrow(() -> new ChainException("no provider reports a finalized block"));
     return viewIn(safe)
         .or(() -> observedUpTo(safe))
         .orElseThrow(() ->
-            new ChainException("no provider has the state of the safe block " + safe.number()));
+            new ChainException(
+                "no provider has the state of the finalized block " + safe.number()));
+  }
+
+  private Optional<Block> finalizedBlock() {
+    if (finalityBlocks.isEmpty()) {
+      return providers.probe(List.of(Queries.finalizedHead()), providers.count());
+    }
+    long head = providers.ask(Queries.head()).number();
+    return providers.ask(Queries.block(Math.max(0, head - finalityBlocks.get())));
   }
 
   private Optional<ContractView> viewIn(Block block) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the comparison of providers, and the view in a safe block, on a real chain. */
+/** Checks the comparison of providers, and the view in a finalized block, on a real chain. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 @Extended
 class UntrustedProvidersIT extends EvmFaultFixture {
@@ -47,6 +48,7 @@ class UntrustedProvidersIT extends EvmFaultFixture {
             contract,
             List.of(providers),
             2,
+            Optional.empty(),
             metrics));
   }
 
@@ -126,12 +128,14 @@ class UntrustedProvidersIT extends EvmFaultFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void theSafeViewFollowsTheSafeBlock(boolean isStatePruned) {
+  void theSafeViewFollowsTheFinalizedBlock(boolean isStatePruned) {
     AtomicLong safeBlock = new AtomicLong(head());
     faulty.rewrite(
         "eth_getBlockByNumber",
         parameters -> {
           if (parameters.get(0).asText().equals("safe")) {
+            parameters.set(0, "latest");
+          } else if (parameters.get(0).asText().equals("finalized")) {
             parameters.set(0, Hex.of(safeBlock.get()));
           }
         });
@@ -140,7 +144,8 @@ class UntrustedProvidersIT extends EvmFaultFixture {
         parameters -> isStatePruned && parameters.get(1).asText().equals(Hex.of(safeBlock.get())),
         "missing trie node");
     SafeViewReader safe =
-        new SafeViewReader(opened(new Providers(settings(faulty.url()), metrics)), contract);
+        new SafeViewReader(
+            opened(new Providers(settings(faulty.url()), metrics)), contract, Optional.empty());
 
     owner.submit(update(1));
     if (isStatePruned) {
@@ -152,6 +157,23 @@ class UntrustedProvidersIT extends EvmFaultFixture {
     safeBlock.set(head());
     owner.submit(update(2));
     assertEquals(BigInteger.TWO, safe.read().version());
+  }
+
+  @Test
+  void aChainWithoutAFinalizedBlockNeedsADepth() {
+    faulty.refuseIf(
+        "eth_getBlockByNumber",
+        parameters -> parameters.get(0).asText().equals("finalized"),
+        "unknown tag");
+    Providers providers = opened(new Providers(settings(faulty.url()), metrics));
+    owner.submit(update(1));
+
+    assertThrows(
+        ChainException.class, new SafeViewReader(providers, contract, Optional.empty())::read);
+    assertEquals(
+        BigInteger.ONE, new SafeViewReader(providers, contract, Optional.of(1)).read().version());
+    assertEquals(
+        BigInteger.TWO, new SafeViewReader(providers, contract, Optional.of(0)).read().version());
   }
 
   private long head() {

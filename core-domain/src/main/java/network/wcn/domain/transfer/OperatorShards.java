@@ -54,9 +54,8 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
   /**
    * Returns whether no reorganisation can give the stale shards back to the operator.
    *
-   * <p>A running migration may drop them even if no safe view is known, because it copies them
-   * again at once. If the operator gets them back before that copy ends, the database rebuilds
-   * them.
+   * <p>Without a safe view, that is certain only in a network's first migration, because no shard
+   * has moved before it.
    *
    * @param safeView the view at a block that no chain reorganisation will undo, if known
    */
@@ -67,7 +66,7 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
     return safeView
         .map(safe ->
             !endOfLastMigration.isAfter(Stage.of(safe)) || (isMigrating && !isMemberIn(safe)))
-        .orElse(isMigrating);
+        .orElse(isMigrating && endOfLastMigration.migration() == 0);
   }
 
   private boolean isMemberIn(ContractView other) {

@@ -12,8 +12,8 @@ import network.wcn.domain.Backoff;
  * shards that the operator holds today may look like leftovers.
  *
  * <p>A current view can still be undone: Optimism may reorganise its latest blocks up to 12 hours
- * later. So a node drops shards only once the end of the migration that took them away is in a safe
- * block. Times are Unix nanoseconds.
+ * later. So a node drops shards only once the end of the migration that took them away is in a
+ * finalized block. Times are Unix nanoseconds.
  */
 final class ViewConfirmation {
   static final String PROBLEM =
@@ -21,7 +21,8 @@ final class ViewConfirmation {
           + " cluster view, so it drops no shards; check RPC_PROVIDER_URL";
 
   static final String NOT_SAFE =
-      "old shards are kept until the end of the last migration is in a safe block of the chain";
+      "old shards are kept until the end of the last migration is in a finalized block of the"
+          + " chain; if that takes hours, check RPC_PROVIDER_URL and RPC_FINALITY_BLOCKS";
 
   private static final Duration MAX_AGE = Duration.ofSeconds(30);
   private static final Backoff BACKOFF = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));

@@ -936,6 +936,21 @@ class MigrationDriverTest {
   }
 
   @Test
+  void theNextMigrationWaitsWhileNoFinalizedViewIsKnown() {
+    MigrationDriver driver = afterAMigrationThatIsNotSafe();
+    startMigration(ViewFixture.spec(List.of(0, 1, 2, 3, 4)));
+
+    evidence = () -> new ViewEvidence.FromChain(ledger.view(), Optional.empty());
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> new ViewEvidence.FromOperators(Collections.nCopies(5, ledger.view()));
+    assertFalse(dropsShards(driver, 100));
+    assertTrue(driver.status(now).awaitsSafeBlock());
+
+    evidence = () -> new ViewEvidence.FromChain(ledger.view());
+    assertTrue(dropsShards(driver, 100));
+  }
+
+  @Test
   void aRebuildDoesNotWaitForASafeBlock() {
     MigrationDriver driver = afterAMigrationThatIsNotSafe();
     run(driver, 3_700);

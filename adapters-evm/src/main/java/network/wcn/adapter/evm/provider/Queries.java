@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import network.wcn.adapter.evm.rpc.Hex;
 import network.wcn.adapter.evm.rpc.JsonRpcException;
 import network.wcn.domain.Bytes;
@@ -71,14 +70,11 @@ public final class Queries {
     return Query.of(ETH.ethGetBlockByNumber(LATEST, false), answer -> block(answer.getBlock()));
   }
 
-  /** Returns alternative queries for the newest block that will not be reorganised. */
-  public static List<Query<Optional<Block>>> safeHead() {
-    return Stream.of(DefaultBlockParameterName.SAFE, DefaultBlockParameterName.FINALIZED)
-        .map(tag ->
-            Query.of(
-                ETH.ethGetBlockByNumber(tag, false),
-                answer -> Optional.of(block(answer.getBlock()))))
-        .toList();
+  /** Queries the newest block that will not be reorganised. A {@code safe} block still can be. */
+  public static Query<Optional<Block>> finalizedHead() {
+    return Query.of(
+        ETH.ethGetBlockByNumber(DefaultBlockParameterName.FINALIZED, false),
+        answer -> Optional.ofNullable(answer.getBlock()).map(Queries::block));
   }
 
   /** Queries a block; the result is empty if the provider does not have it. */

@@ -1,11 +1,14 @@
 package network.wcn.adapter.evm.rpc;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -39,7 +42,7 @@ public final class HttpRpc implements JsonRpc {
             .header("Content-Type", "application/json")
             .POST(HttpRequest.BodyPublishers.ofString(RpcMessages.encode(request)));
     url.headers().forEach(post::header);
-    HttpResponse<String> response = exchange(post.build(), request.getMethod());
+    HttpResponse<String> response = exchangeOrRepeat(post.build(), request.getMethod());
     // Some providers answer JSON-RPC errors with status 400 or 500.
     String body = response.body() == null ? "" : response.body();
     if (HttpStatus.isRefusal(response)
@@ -47,6 +50,27 @@ public final class HttpRpc implements JsonRpc {
       throw HttpStatus.failure(response, url, request.getMethod());
     }
     return RpcMessages.requireResult(RpcMessages.parse(body, url), url);
+  }
+
+  /**
+   * Repeats a request once if its connection breaks, which the JDK never does for a POST. A
+   * transaction is left to its sender, who must know that it may have arrived.
+   */
+  private HttpResponse<String> exchangeOrRepeat(HttpRequest request, String method) {
+    try {
+      return exchange(request, method);
+    } catch (ChainException e) {
+      if (!isBrokenConnection(e) || method.equals("eth_sendRawTransaction")) {
+        throw e;
+      }
+      return exchange(request, method);
+    }
+  }
+
+  private static boolean isBrokenConnection(ChainException failure) {
+    return failure.getCause() instanceof ExecutionException failed
+        && failed.getCause() instanceof IOException cause
+        && !(cause instanceof HttpTimeoutException || cause instanceof ConnectException);
   }
 
   private HttpResponse<String> exchange(HttpRequest request, String method) {

@@ -20,6 +20,7 @@ import network.wcn.port.cluster.ChainProvider;
  *
  * @param pollInterval how often the contract is read while no provider announces its changes
  * @param agreeingProviders how many providers must report the same view
+ * @param finalityBlocks how many later blocks make a block final, if the chain does not tell
  */
 public record ChainSettings(
     OperatorId contract,
@@ -29,7 +30,8 @@ public record ChainSettings(
     OptionalLong chainId,
     Optional<Integer> maxGasPriceGwei,
     Duration pollInterval,
-    int agreeingProviders) {
+    int agreeingProviders,
+    Optional<Integer> finalityBlocks) {
   private static final String QUORUM = "RPC_PROVIDER_QUORUM";
   private static final Duration DEFAULT_POLL_INTERVAL = Duration.ofSeconds(10);
 
@@ -99,7 +101,11 @@ public record ChainSettings(
             SettingType.INTERVAL,
             String.valueOf(DEFAULT_POLL_INTERVAL.toSeconds()),
             "interval for polling the contract when no provider pushes events"),
-        readQuorum(in, providers));
+        readQuorum(in, providers),
+        in.optional(
+            "RPC_FINALITY_BLOCKS",
+            SettingType.integer(0, 1_000_000),
+            "how many later blocks make a block final; only for a chain without a finalized block"));
   }
 
   private static int readQuorum(Environment in, List<URI> providers) {

@@ -89,7 +89,8 @@ final class NodeModule {
 
   private static ClusterContract connectToEvm(
       EvmSettings evm, ChainSettings chain, Optional<ChainSigner> signer, Metrics metrics) {
-    ClusterContract anyProvider = new EvmClusterContract(evm, chain.contract(), signer, metrics);
+    ClusterContract anyProvider =
+        new EvmClusterContract(evm, chain.contract(), signer, chain.finalityBlocks(), metrics);
     return chain.agreeingProviders() == 1
         ? anyProvider
         : ComparingContract.of(
@@ -98,6 +99,7 @@ final class NodeModule {
             chain.contract(),
             chain.distinctProviders(),
             chain.agreeingProviders(),
+            chain.finalityBlocks(),
             metrics);
   }
 

@@ -28,7 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A client of WalletConnect's push server or a compatible one: {@code POST /clients/<client>},
- * signed with Ed25519. A failed call is not retried, and its message stays in the mailbox.
+ * signed with Ed25519. A call is repeated once if its connection fails, with the same message ID.
+ * If it fails otherwise, its message stays in the mailbox.
  */
 public final class PushServer implements Notifier, AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(PushServer.class);
@@ -101,7 +102,7 @@ public final class PushServer implements Notifier, AutoCloseable {
 
   private void call(ClientId client, Delivery delivery) throws InterruptedException {
     try {
-      PushOutcome outcome = exchange(request(client, delivery));
+      PushOutcome outcome = exchange(request(client, delivery), /* mayRepeat= */ true);
       outcome.problem().ifPresent(this::warn);
       count(outcome.label());
     } finally {
@@ -109,7 +110,7 @@ public final class PushServer implements Notifier, AutoCloseable {
     }
   }
 
-  private PushOutcome exchange(HttpRequest request) throws InterruptedException {
+  private PushOutcome exchange(HttpRequest request, boolean mayRepeat) throws InterruptedException {
     CompletableFuture<HttpResponse<String>> reply =
         http.sendAsync(
             request,
@@ -120,7 +121,10 @@ public final class PushServer implements Notifier, AutoCloseable {
       HttpResponse<String> response = reply.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       return PushOutcome.of(response.statusCode(), response.body());
     } catch (ExecutionException e) {
-      return PushOutcome.failed(String.valueOf(e.getCause()));
+      // The JDK never repeats a POST, even if the server has just closed an idle connection.
+      return mayRepeat
+          ? exchange(request, /* mayRepeat= */ false)
+          : PushOutcome.failed(String.valueOf(e.getCause()));
     } catch (TimeoutException _) {
       return PushOutcome.failed("no reply within " + TIMEOUT.toSeconds() + " s");
     } finally {

@@ -28,7 +28,8 @@ class PushServerTest {
   private static final int BURST = 80;
 
   @Test
-  void aBurstWaitsForASlowServer() throws IOException, InterruptedException {
+  void aBurstWaitsForASlowServerAndSurvivesAClosedConnection()
+      throws IOException, InterruptedException {
     BlockingQueue<HttpExchange> calls = new LinkedBlockingQueue<>();
     HttpServer server =
         HttpServer.create(
@@ -49,6 +50,7 @@ class PushServerTest {
         push.send(client, delivery);
       }
 
+      calls.take().close();
       for (int answered = 0; answered < BURST; answered++) {
         try (HttpExchange call = calls.take()) {
           var _ = call.getRequestBody().readAllBytes();

@@ -45,7 +45,9 @@ final class ViewCheck {
     try {
       return Optional.of(contract.safeView());
     } catch (ChainException e) {
-      log.atDebug().setCause(e).log("The view in a safe block cannot be read");
+      log.atInfo()
+          .addKeyValue("reason", e.getMessage())
+          .log("The view in a finalized block is not known yet");
       return Optional.empty();
     }
   }
