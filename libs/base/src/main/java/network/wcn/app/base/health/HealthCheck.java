@@ -132,6 +132,10 @@ public enum HealthCheck {
       Severity.WARNING,
       metric("wcn_chain_provider_disagrees").is(1),
       "the provider {provider} fails, or shows another cluster view than the others; replace the wrong one"),
+  AWAITING_FINALITY(
+      Severity.WARNING,
+      metric("wcn_node_awaiting_safe_block").is(1),
+      "shards wait for a finalized block; if that takes hours, check the providers and RPC_FINALITY_BLOCKS"),
   SIGNER_OUT_OF_MONEY(
       Severity.WARNING,
       metric("wcn_chain_signer_balance_ether").below(HealthCheck.MIN_ETHER),
