@@ -3,6 +3,8 @@ package network.wcn.domain.replication.coordination;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -63,8 +65,6 @@ final class KeyCoordination extends Proposer {
   /** Without competitors, a step needs at most this many ballots. */
   private static final int SLOW_BALLOTS_WITHOUT_TURN = 3;
 
-  private static final int FIRST_HOLD_MILLIS = 250;
-
   private sealed interface Task {}
 
   private record Update(Operation.UpdateKey request, boolean hasHeaderTtls) implements Task {}
@@ -100,7 +100,7 @@ final class KeyCoordination extends Proposer {
   /** The ballots of a slow task since its last step or claim. */
   private int slowBallots;
 
-  /** The turn that this coordinator has claimed last. Each claim is twice as long. */
+  /** The turn that this coordinator has claimed. */
   private Optional<Turn> ownTurn = Optional.empty();
 
   private KeyCoordination(
@@ -250,24 +250,60 @@ final class KeyCoordination extends Proposer {
     Optional<KeyLog> latestLog = logIn(votes.highestAccepted());
     if (latestLog.isEmpty() || promises.size() < votes.granted().size()) {
       refuse(Refusal.internal("this node cannot read the key's log of atomic updates"));
-    } else if (task instanceof Settlement) {
+      return;
+    }
+    Optional<Turn> awaited = latestLog.get().turn().filter(this::yieldsTo);
+    if (awaited.isPresent() && awaitEndOf(awaited.get(), votes)) {
+      return;
+    }
+    // A turn that has lasted this long is over: its holder may have crashed.
+    KeyLog log = awaited.isPresent() ? latestLog.get().withTurn(Optional.empty()) : latestLog.get();
+    if (task instanceof Settlement) {
       acceptAndCommit(
-          latestLog.get(),
+          log,
           context.quorum().replicas(),
           () -> calls.answer(StorageResponse.of(Answer.Done.INSTANCE)));
-    } else if (!latestLog.get().writes().isEmpty() && !isCommitted(votes, promises)) {
+    } else if (!log.writes().isEmpty() && !isCommitted(votes, promises)) {
       acceptAndCommit(
-          latestLog.get(),
+          log,
           votes.granted().keySet(),
           () -> {
             committedBallot = ballot();
             prepareAgain();
           });
     } else if (needsTurn()) {
-      claimTurn(latestLog.get(), votes);
+      claimTurn(log, votes);
     } else {
-      settleRecordLogs(withoutOwnTurn(latestLog.get()), votes, promises);
+      settleRecordLogs(withoutOwnTurn(log), votes, promises);
     }
+  }
+
+  /**
+   * Returns whether a turn is for a slow step that goes first. A read never waits, because the turn
+   * may be that of its own client.
+   */
+  private boolean yieldsTo(Turn held) {
+    return held.holdMillis() == Turn.MAX_HOLD_MILLIS
+        && !(task instanceof Read)
+        && !ownTurn.equals(Optional.of(held))
+        && held.precedes(update().map(Operation.UpdateKey::turn).orElse(new Turn(ballot(), 0)));
+  }
+
+  /** Watches the log of a replica that has the turn. Returns false if the time to wait is over. */
+  private boolean awaitEndOf(Turn held, BallotRound promises) {
+    int replica =
+        Collections.max(
+                promises.granted().entrySet(),
+                Comparator.comparing(vote -> ballotIn(vote.getValue().accepted())))
+            .getKey();
+    return pollUntil(
+        calls.newRound(),
+        replica,
+        KeyLog.stateKey(selection.key()),
+        log ->
+            !KeyLogFormat.decode(selection.key(), log)
+                .flatMap(KeyLog::turn)
+                .equals(Optional.of(held)));
   }
 
   private void claimTurn(KeyLog log, BallotRound promises) {
@@ -276,7 +312,7 @@ final class KeyCoordination extends Proposer {
             update()
                 .map(request -> request.turn().since())
                 .orElse(new RecordVersion(viewUnixMillis * 1_000)),
-            ownTurn.map(last -> 2 * last.holdMillis()).orElse(FIRST_HOLD_MILLIS));
+            Turn.MAX_HOLD_MILLIS);
     ownTurn = Optional.of(turn);
     acceptAndCommit(
         log.withoutWrites().withTurn(turn.claim(log.turn())),
@@ -325,6 +361,11 @@ final class KeyCoordination extends Proposer {
     votes.granted().keySet().forEach(replica -> views.put(replica, promiseIterator.next().view()));
     isSlow |=
         views.values().stream().flatMap(Optional::stream).anyMatch(view -> !view.covers(selection));
+    if (isSlow && task instanceof Read && ownTurn.isEmpty()) {
+      // Writers are the usual reason why a read needs a ballot, and it has no time to lose one.
+      claimTurn(log, votes);
+      return;
+    }
     List<Long> clocks = promises.stream().map(KeyPromise::clockUnixMillis).toList();
     long now = ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
     KeyViewMerge merge =

@@ -9,9 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
@@ -71,6 +75,8 @@ abstract sealed class Proposer extends ParentCoordination
    * low, because each prepare request can disturb the client whose turn it is.
    */
   private static final int CHECKS_PER_TURN = 5;
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** Negative, because the timer of a ballot round has the round's number as its ID. */
   private static final int BACKOFF_TIMER_ID = -1;
@@ -343,6 +349,44 @@ abstract sealed class Proposer extends ParentCoordination
     waitedForTurn = waitedForTurn.plus(pause);
     retryAbove(ballot(), pause);
     return true;
+  }
+
+  /**
+   * Waits for a turn of the maximum length, and then prepares again. Its holder may need all that
+   * time for one ballot, which any prepare request would outbid. So this only reads the log.
+   *
+   * @param hasEnded tests the encoded log that {@code replica} has at {@code logKey}
+   * @return false if the request has waited long enough, and has to go on now
+   */
+  final boolean pollUntil(int round, int replica, RecordKey logKey, Predicate<Bytes> hasEnded) {
+    if (waitedForTurn.toMillis() >= Turn.MAX_HOLD_MILLIS) {
+      return false;
+    }
+    waitedForTurn = waitedForTurn.plus(POLL_INTERVAL);
+    examine(
+        (call, reply) -> {
+          if (call.round() == round
+              && reply
+                  instanceof
+                  ReplicaReply.Answered(
+                      StorageResponse.Succeeded(Answer.Found(var log), var unused))
+              && log.stream().allMatch(found -> hasEnded.test(found.value()))) {
+            prepareAfterWaiting();
+          }
+        },
+        timerId -> {
+          if (timerId == round && !pollUntil(round, replica, logKey, hasEnded)) {
+            prepareAfterWaiting();
+          }
+        });
+    calls.ask(replica, Purpose.QUERY, round, calls.plainRequest(new Operation.Get(logKey)));
+    calls.wakeAfter(round, POLL_INTERVAL);
+    return true;
+  }
+
+  private void prepareAfterWaiting() {
+    prepareAgain();
+    isFirstOrAfterPause = true;
   }
 
   /** Asks the replicas to accept a log, beginning with {@code first}. */

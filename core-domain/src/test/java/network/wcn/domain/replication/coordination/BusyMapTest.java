@@ -2,28 +2,53 @@ package network.wcn.domain.replication.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.paxos.KeyLog;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Steps that scan a large map finish although a writer outbids every scan. */
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class BusyMapTest {
   private static final RecordKey LOG = KeyLog.stateKey(ReplicatedMap.KEY);
 
   private final ReplicatedMap hash = new ReplicatedMap();
   private final VotingReplicas replicas = hash.replicas;
+  private final boolean usesCompareAndSet;
+  private final List<Integer> timers = new ArrayList<>();
+  private @Nullable Coordination write;
+
+  BusyMapTest(boolean usesCompareAndSet) {
+    this.usesCompareAndSet = usesCompareAndSet;
+  }
 
   @BeforeEach
   void fill() {
@@ -44,7 +69,7 @@ class BusyMapTest {
     return KeyLog.of(ReplicatedMap.KEY, stored(LOG), replicas.now).flatMap(KeyLog::turn);
   }
 
-  /** Opens a higher ballot during each slow request, unless a writer would wait for a turn. */
+  /** Lets the writer go on during each slow request. */
   private void startWriter() {
     replicas.isLost =
         ask -> {
@@ -52,16 +77,90 @@ class BusyMapTest {
               ask.request() instanceof ReplicaRequest.ScanFields
                   || ask.request() instanceof ReplicaRequest.Read
                   || (ask.request() instanceof ReplicaRequest.PrepareKey prepare
-                      && !prepare.selection().fields().isEmpty()
-                      && ask.replica() == 2);
-          if (isSlow
-              && turn().filter(held -> held.precedes(new Turn(hash.clientTime(), 0))).isEmpty()) {
-            var ballot =
-                new RecordVersion(stored(LOG).orElseThrow().header().version().micros() + 2);
-            replicas.store(LOG, StoredRecord.bareExpiration(hash.in(3_600), ballot), 0, 1, 3, 4);
+                      && !prepare.selection().fields().isEmpty());
+          if (isSlow && ask.replica() == 2) {
+            advanceWriter();
           }
           return false;
         };
+  }
+
+  /** Begins a write or fires its timers, and runs it until it has finished or waits again. */
+  private void advanceWriter() {
+    Deque<CoordinatorEffect> effects = new ArrayDeque<>();
+    if (write == null) {
+      Operation next = nextWrite();
+      write = Coordination.of(next, replicas.contextOf(next));
+      timers.clear();
+      effects.addAll(write.begin());
+    }
+    Coordination running = write;
+    timers.forEach(timer -> effects.addAll(running.onWake(timer)));
+    timers.clear();
+    while (!effects.isEmpty()) {
+      switch (effects.remove()) {
+        case CoordinatorEffect.Answer(var response) -> {
+          assertThat(response).isInstanceOf(StorageResponse.Succeeded.class);
+          write = null;
+        }
+        case CoordinatorEffect.WakeAfter(int timer, _) -> timers.add(timer);
+        case CoordinatorEffect.Ask ask ->
+            effects.addAll(
+                running.onReply(
+                    ask.call(),
+                    new ReplicaReply.Answered(replicas.serve(ask.replica(), ask.message()))));
+      }
+    }
+  }
+
+  /** Writes the key's single record, which shares the log but leaves the fields alone. */
+  private Operation nextWrite() {
+    RecordVersion time = hash.clientTime();
+    RecordKey single = KeySelection.of(ReplicatedMap.KEY).single();
+    if (usesCompareAndSet) {
+      return new Operation.Conditional(
+          new Operation.Del(single, time), Condition.ABSENT, time.micros());
+    }
+    var isLost = replicas.isLost;
+    replicas.stop();
+    KeyDraft draft = hash.draft(Wanted.NOTHING, _ -> {});
+    replicas.isLost = isLost;
+    draft.single().set(Bytes.utf8(time.toString()), Expiration.NEVER);
+    return new Operation.UpdateKey(
+        draft.result().condition(),
+        draft.result().change(),
+        new UpdateId(2, time.micros(), time),
+        new Turn(time, 0));
+  }
+
+  /** Leaves the turn and the open ballot of a coordinator that is still at work, or has crashed. */
+  private void holdTurn() {
+    var since = new RecordVersion(replicas.now * 1_000_000);
+    KeyLog log = KeyLog.EMPTY.withTurn(Optional.of(new Turn(since, Turn.MAX_HOLD_MILLIS)));
+    var promise = StoredRecord.bareExpiration(hash.in(3_600), hash.clientTime());
+    replicas.store(LOG, log.stateAt(since).merge(promise), 0, 1, 2, 3, 4);
+  }
+
+  @Test
+  void aWriterGoesOnOnceTheTurnHasEnded() {
+    holdTurn();
+    advanceWriter();
+    assertThat(write).isNotNull();
+
+    var later = new RecordVersion((replicas.now + 1) * 1_000_000);
+    replicas.store(LOG, KeyLog.EMPTY.stateAt(later), 0, 1, 2, 3, 4);
+    advanceWriter();
+
+    assertThat(write).isNull();
+  }
+
+  @Test
+  void aWriterEndsTheTurnOfACrashedCoordinator() {
+    holdTurn();
+
+    var decided = (Answer.Decided) hash.answerOf(nextWrite());
+
+    assertThat(decided.outcome()).isEqualTo(Answer.Decided.Outcome.APPLIED);
   }
 
   @Test

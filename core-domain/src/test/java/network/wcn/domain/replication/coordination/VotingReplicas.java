@@ -105,17 +105,7 @@ final class VotingReplicas implements RepairBudget {
   /** Runs another coordination on the replicas of {@code operation}. */
   StorageResponse run(
       Operation operation, Function<CoordinationContext, Coordination> coordination) {
-    long nanos = now * 1_000_000_000;
-    var context =
-        new CoordinationContext(
-            view.schedule().effectiveVersion(nanos),
-            now,
-            isSingle ? new MajorityQuorum(List.of(0)) : Quorum.of(view, operation, nanos),
-            isSingle
-                ? ReadPlan.ofAll(List.of(0))
-                : new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
-            this);
-    Coordination machine = coordination.apply(context);
+    Coordination machine = coordination.apply(contextOf(operation));
     List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
     int permitsBefore = repairPermits;
     Optional<StorageResponse> answer = Optional.empty();
@@ -140,6 +130,18 @@ final class VotingReplicas implements RepairBudget {
       }
     }
     return answer.get();
+  }
+
+  CoordinationContext contextOf(Operation operation) {
+    long nanos = now * 1_000_000_000;
+    return new CoordinationContext(
+        view.schedule().effectiveVersion(nanos),
+        now,
+        isSingle ? new MajorityQuorum(List.of(0)) : Quorum.of(view, operation, nanos),
+        isSingle
+            ? ReadPlan.ofAll(List.of(0))
+            : new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
+        this);
   }
 
   Refusal refusalOf(Operation operation) {
