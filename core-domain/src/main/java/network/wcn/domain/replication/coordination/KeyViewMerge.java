@@ -187,14 +187,16 @@ final class KeyViewMerge {
   private void readPage(Optional<Bytes> after) {
     int wanted = Math.max(1, selection.leadingCount());
     Operation.HScan scan = new Operation.HScan(selection.key(), wanted - leading.size(), after);
-    run(
+    MapHeaderAgreement read =
         MapHeaderAgreement.ofStored(
             selection.key(),
             backdatedContext,
-            () -> new MapReadCoordination(scan, backdatedContext)),
+            () -> new MapReadCoordination(scan, backdatedContext));
+    run(
+        read,
         answer -> {
           MapPage page = ((Answer.Page) answer).page();
-          page.entries().forEach(this::addLeading);
+          page.entries().forEach(entry -> addLeading(entry, read.valueVersionIn(entry)));
           if (leading.size() < wanted && page.hasNext() && !page.entries().isEmpty()) {
             queuedReads.add(() -> readPage(Optional.of(page.entries().getLast().field())));
           } else {
@@ -203,10 +205,10 @@ final class KeyViewMerge {
         });
   }
 
-  private void addLeading(MapEntry entry) {
+  private void addLeading(MapEntry entry, RecordVersion valueVersion) {
     LiveRecord record = entry.record();
     MapState map = MapState.of(header);
-    if (!map.hasExpiredField(record.version(), record.expiration(), viewUnixMillis)
+    if (!map.hasExpiredField(valueVersion, record.expiration(), viewUnixMillis)
         && map.header().isFieldLive(record.expiration(), viewUnixMillis)) {
       Bytes value =
           detail == Detail.FULL && !selection.probes()

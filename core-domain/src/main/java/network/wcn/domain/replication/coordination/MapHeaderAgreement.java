@@ -1,12 +1,17 @@
 package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
@@ -77,6 +82,9 @@ final class MapHeaderAgreement extends ParentCoordination {
   /** For a read of one field, the copies of it in the counted replies. */
   private final List<RecordHeader> fieldHeaders = new ArrayList<>(0);
 
+  /** For a page of stored fields, the highest version of each value in the counted replies. */
+  private final Map<Bytes, RecordVersion> valueVersions = new HashMap<>(0);
+
   private MapHeaderAgreement(
       MapKey map,
       CoordinationContext context,
@@ -103,6 +111,12 @@ final class MapHeaderAgreement extends ParentCoordination {
   /** Returns the map's state, once the read has answered. */
   MapState mapState() {
     return header.state();
+  }
+
+  /** Returns the version of a value in the page. The entry has that of its latest TTL change. */
+  RecordVersion valueVersionIn(MapEntry entry) {
+    RecordVersion latest = entry.record().version();
+    return Collections.min(List.of(latest, valueVersions.getOrDefault(entry.field(), latest)));
   }
 
   /** Returns the version of the value of the field that was read. */
@@ -170,6 +184,18 @@ final class MapHeaderAgreement extends ParentCoordination {
   private void noteField(ReplicaMetadata metadata) {
     if (metadata instanceof ReplicaMetadata.OfRecord field) {
       field.header().ifPresent(fieldHeaders::add);
+    } else if (!isForClient && metadata instanceof ReplicaMetadata.OfPage page) {
+      for (ReplicaMetadata.FieldHeader field : page.fields()) {
+        if (field.header().kind() == PayloadKind.VALUE) {
+          valueVersions.merge(
+              field.field(),
+              field.header().payloadVersion(),
+              BinaryOperator.maxBy(RecordVersion::compareTo));
+        }
+      }
+    } else if (!isForClient
+        && metadata instanceof ReplicaMetadata.Paused(ReplicaMetadata.OfPage page, var unused)) {
+      noteField(page);
     }
   }
 

@@ -222,6 +222,9 @@ final class KeyWrites {
               .noneMatch(record ->
                   record.header().payloadVersion().isAfter(before.header().clearedAt()))) {
             writes.put(field, tombstoneFor(stored));
+          } else {
+            // A stale replica may have no room for the new value, and would report the old again.
+            writes.put(field, StoredRecord.tombstone(before.header().clearedAt()));
           }
         });
     if (isLast) {
@@ -248,6 +251,11 @@ final class KeyWrites {
                 StoredRecord.bareExpiration(
                     extended.apply(live.get()),
                     versionAfter(stored, before.header().rangeVersion())));
+          } else {
+            // Repeat the field's own TTL, or a stale replica would report the field again.
+            writes.put(
+                field,
+                StoredRecord.bareExpiration(live.get(), stored.orElseThrow().header().version()));
           }
         });
   }

@@ -11,11 +11,13 @@ import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -441,5 +443,86 @@ class HeaderTtlTest {
     replicas.now += DAY + 60;
 
     assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
+  }
+
+  @Test
+  void aKeptAliveFieldExpiresWithItsHashAlthoughTheReplicasDiffer() {
+    fillAndExpireIn(10);
+    var _ =
+        hash.answerOf(
+            new Operation.SetExp(
+                ReplicatedMap.field("f0"), new Expiration(replicas.now + 900), hash.clientTime()));
+    replicas.now += 11;
+    replicas.stop(0, 1);
+    hash.hset("new", Expiration.NEVER);
+    replicas.stop(3, 4);
+
+    assertThat(hash.read(MapDraft::names)).map(Bytes::toUtf8).containsExactly("new");
+  }
+
+  private void assertIsPurged() {
+    var header = replicas.stores.get(2).get(MapHeader.keyOf(ReplicatedMap.KEY));
+    assertThat(MapState.of(Optional.ofNullable(header)).hidesFieldsFrom()).isEmpty();
+  }
+
+  private void fillDisks(Integer... full) {
+    List.of(full)
+        .forEach(
+            replica -> replicas.diskLevels.put(replica, DiskBudget.Level.DELETES_OF_STORED_VALUES));
+  }
+
+  @Test
+  void fullDisksDeleteAndPurgeAHash() {
+    fillAndExpireIn(DAY);
+    fillDisks(0, 1, 2, 3, 4);
+
+    hash.update(MapDraft::delete);
+    replicas.now += 300;
+    hash.purge();
+
+    assertIsPurged();
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void fullDisksPurgeAnExpiredHash() {
+    fillAndExpireIn(10);
+    fillDisks(0, 1, 2, 3, 4);
+    replicas.now += 2 * DAY;
+
+    hash.purge();
+
+    assertIsPurged();
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void aPurgeEndsAlthoughAFullReplicaHasMissedTheNewValues() {
+    fillAndExpireIn(10);
+    fillDisks(0);
+    replicas.now += 4_000;
+    for (int i = 0; i < size; i++) {
+      hash.hset("f" + i, Expiration.NEVER);
+    }
+
+    hash.purge();
+
+    assertIsPurged();
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aTtlChangeEndsAlthoughAFullReplicaHasMissedTheFieldsOwnTtls() {
+    hash.fill(size, Expiration.ofDefault(replicas.now + 50));
+    replicas.diskLevels.put(0, DiskBudget.Level.DELETES_AND_TTLS);
+    Expiration own = hash.in(100);
+    for (int i = 0; i < size; i++) {
+      hash.hset("f" + i, own);
+    }
+
+    hash.update(map -> map.expire(hash.in(900)));
+
+    assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(own);
+    assertThat(hash.hget("f0").orElseThrow().value().toUtf8()).isEqualTo("plain");
   }
 }
