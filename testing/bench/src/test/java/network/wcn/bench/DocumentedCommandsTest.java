@@ -1,5 +1,6 @@
 package network.wcn.bench;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -38,6 +39,21 @@ class DocumentedCommandsTest {
           .forEach(command -> unknown.add(page.getFileName() + ": wcn " + command));
     }
     assertEquals(List.of(), unknown);
+  }
+
+  /** The pages leave the reader beside the owner's directory, and not inside it. */
+  @Test
+  void aNetworkCommandWithAnArgumentNamesTheOwnersDirectory() throws IOException {
+    List<String> commands = new ArrayList<>();
+    for (Path page : pages()) {
+      COMMAND
+          .matcher(Files.readString(page))
+          .results()
+          .map(found -> found.group(1).strip())
+          .filter(command -> command.matches("network (?:key-space )?+\\S+ [^-].*"))
+          .forEach(commands::add);
+    }
+    assertThat(commands).isNotEmpty().allMatch(command -> command.matches(".* --(dir|out) .*"));
   }
 
   /** A list of commands shows the first line of each description. */
