@@ -15,7 +15,10 @@ import org.web3j.crypto.Hash;
 enum CheckedFormat {
   SNAPSHOT("wcn-raft-snapshot 1"),
   PROGRESS("wcn-raft-progress 1"),
-  BACKUP("wcn-view 1");
+  BACKUP("wcn-view 1"),
+
+  /** The same content as {@link #BACKUP}, but releases before 0.8.0 refuse it. */
+  MARKED_BACKUP("wcn-view 2");
 
   private static final int HASH_BYTES = 32;
 
@@ -36,7 +39,7 @@ enum CheckedFormat {
    * @throws MalformedMessageException if it has another format, or is damaged
    */
   <T> T decode(Bytes file, Function<PostcardReader, T> content) {
-    if (!file.startsWith(header())) {
+    if (!isFormatOf(file)) {
       throw new MalformedMessageException("it does not begin with \"" + title + "\"");
     }
     int end = file.size() - HASH_BYTES;
@@ -47,7 +50,9 @@ enum CheckedFormat {
     return LedgerCodec.decode(file.slice(header().size(), end), content);
   }
 
-  private Bytes header() {
+  boolean isFormatOf(Bytes file) { return file.startsWith(header()); }
+
+ private Bytes header() {
     return Bytes.utf8(title + "\n");
   }
 

@@ -1,5 +1,8 @@
 package network.wcn.adapter.raft;
 
+import network.wcn.wire.onchain.ReleaseSettings;
+import network.wcn.domain.release.ReleaseFence;
+
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
@@ -18,7 +21,8 @@ public record ViewBackup(OperatorId network, ContractView view) {
    * @throws MalformedMessageException if it is no backup, or is damaged
    */
   public static ViewBackup decode(Bytes file) {
-    return CheckedFormat.BACKUP.decode(
+    CheckedFormat format = CheckedFormat.MARKED_BACKUP.isFormatOf(file) ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP;
+ return format.decode(
         file, in -> new ViewBackup(LedgerCodec.account(in), LedgerCodec.ledger(in).view()));
   }
 
@@ -27,7 +31,20 @@ public record ViewBackup(OperatorId network, ContractView view) {
   }
 
   public Bytes encode() {
-    return CheckedFormat.BACKUP.encode(out -> {
+    return encode(CheckedFormat.BACKUP);
+  }
+
+  /**
+   * Returns the file from which the machines of a new or restored network start. If that network is
+   * finalized, earlier releases refuse the file, because no peer could refuse them yet.
+   */
+  public Bytes encodeAsGenesis() {
+    ReleaseFence fence = new ReleaseFence(ReleaseSettings.in(view.settings()).finalized());
+    return encode(fence.mark().isPresent() ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP);
+  }
+
+  private Bytes encode(CheckedFormat format) {
+    return format.encode(out -> {
       LedgerCodec.put(out, network);
       LedgerCodec.put(out, Ledger.showing(view));
     });

@@ -52,6 +52,13 @@ class InitCommandTest {
   }
 
   @Test
+  void earlierReleasesCannotStartFromTheGenesisOfANewNetwork() throws IOException {
+    NetworkPlan _ = init(THREE);
+
+    assertThat(Files.readAllBytes(out.resolve("192.0.2.1/genesis"))).startsWith(Bytes.utf8("wcn-view 2\n").toArray());
+  }
+
+  @Test
   void fourMachinesGetThreeReplicasAndThreeVoters() throws IOException {
     NetworkPlan plan = init(THREE + ",192.0.2.4");
 

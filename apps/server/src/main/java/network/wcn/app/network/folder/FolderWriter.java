@@ -105,7 +105,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
       Files.deleteIfExists(path.resolve(VOTER_FILE));
     }
     if (bootstraps) {
-      SecretFolder.write(path.resolve(GENESIS), genesis.orElseThrow().encode());
+      SecretFolder.write(path.resolve(GENESIS), genesis.orElseThrow().encodeAsGenesis());
     } else {
       Files.deleteIfExists(path.resolve(GENESIS));
     }
