@@ -50,9 +50,11 @@ enum CheckedFormat {
     return LedgerCodec.decode(file.slice(header().size(), end), content);
   }
 
-  boolean isFormatOf(Bytes file) { return file.startsWith(header()); }
+  boolean isFormatOf(Bytes file) {
+    return file.startsWith(header());
+  }
 
- private Bytes header() {
+  private Bytes header() {
     return Bytes.utf8(title + "\n");
   }
 

@@ -1,14 +1,13 @@
 package network.wcn.adapter.raft;
 
-import network.wcn.wire.onchain.ReleaseSettings;
-import network.wcn.domain.release.ReleaseFence;
-
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ledger;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.voters.GroupState;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * A network's address and view, as a file: to restore a Raft group, or to carry a contract's view
@@ -21,8 +20,11 @@ public record ViewBackup(OperatorId network, ContractView view) {
    * @throws MalformedMessageException if it is no backup, or is damaged
    */
   public static ViewBackup decode(Bytes file) {
-    CheckedFormat format = CheckedFormat.MARKED_BACKUP.isFormatOf(file) ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP;
- return format.decode(
+    CheckedFormat format =
+        CheckedFormat.MARKED_BACKUP.isFormatOf(file)
+            ? CheckedFormat.MARKED_BACKUP
+            : CheckedFormat.BACKUP;
+    return format.decode(
         file, in -> new ViewBackup(LedgerCodec.account(in), LedgerCodec.ledger(in).view()));
   }
 

@@ -107,7 +107,8 @@ class SignedCommandTest {
 
   @Test
   void onlyTheGenesisOfAFinalizedNetworkHasFormatTwo() throws IOException {
-    Bytes finalized = Bytes.fromHex(Files.readString(Path.of("src/test/resources/genesis-2.hex")).strip());
+    Bytes finalized =
+        Bytes.fromHex(Files.readString(Path.of("src/test/resources/genesis-2.hex")).strip());
     ViewBackup other = new ViewBackup(SingleVoter.NETWORK, state.orElseThrow().ledger().view());
 
     assertEquals(finalized, ViewBackup.decode(finalized).encodeAsGenesis());

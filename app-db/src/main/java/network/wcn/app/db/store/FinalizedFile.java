@@ -13,8 +13,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.release.ServerReleases;
-import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.storage.engine.StoreDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -128,21 +126,19 @@ public final class FinalizedFile {
 
   private void save(ServerReleases next, Optional<Release> nextOfNetwork) {
     requireNotTooOld(next);
-    // A directory that was emptied must stay empty, or the engine would refuse to open it.
-    if (!Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
-      return;
-    }
     String finalized = next.finalized().orElseThrow().toString();
     ObjectNode json = JSON.createObjectNode().put("format", FORMAT).put("release", finalized);
     nextOfNetwork.ifPresent(release -> json.put("network", release.toString()));
     try {
       mark(next);
-      FileTree.replace(directory.resolve(NAME), Bytes.utf8(json + "\n"));
+    } catch (IOException e) {
+      log.atDebug().setCause(e).log("Could not mark the directory as finalized");
+      return;
+    }
+    if (new StateFile(directory, NAME).trySave(Bytes.utf8(json + "\n"))) {
       releases = next;
       ofNetwork = nextOfNetwork;
       log.atInfo().addKeyValue("release", finalized).log("The release is finalized");
-    } catch (IOException e) {
-      log.atDebug().setCause(e).log("Could not save the finalized release");
     }
   }
 }

@@ -8,7 +8,6 @@ import java.util.Optional;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.repair.GcState;
-import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.RetentionClock;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.wire.MalformedMessageException;
@@ -64,13 +63,6 @@ public final class GcFile {
 
   /** Saves the state if possible. GC has to go on even if the disk is too full for that. */
   public static void save(Path directory, GcState state) {
-    try {
-      // A directory that was emptied must stay empty, or the engine would refuse to open it.
-      if (Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
-        FileTree.replace(directory.resolve(NAME), GcStateCodec.encode(state));
-      }
-    } catch (IOException e) {
-      log.atDebug().setCause(e).log("Could not save the state of tombstone GC");
-    }
+    boolean _ = new StateFile(directory, NAME).trySave(GcStateCodec.encode(state));
   }
 }

@@ -14,8 +14,6 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.port.storage.engine.FileTree;
-import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -95,15 +93,8 @@ public final class OriginFile {
   @GuardedBy("this")
   private void change(ReferenceOrigin next) {
     origin = next;
-    // A directory that was emptied must stay empty, or the engine would refuse to open it.
-    if (next.equals(saved) || !Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE))) {
-      return;
-    }
-    try {
-      FileTree.replace(directory.resolve(NAME), encode(next));
+    if (!next.equals(saved) && new StateFile(directory, NAME).trySave(encode(next))) {
       saved = next;
-    } catch (IOException e) {
-      log.atDebug().setCause(e).log("Could not save which shards came from the reference");
     }
   }
 

@@ -55,7 +55,8 @@ class InitCommandTest {
   void earlierReleasesCannotStartFromTheGenesisOfANewNetwork() throws IOException {
     NetworkPlan _ = init(THREE);
 
-    assertThat(Files.readAllBytes(out.resolve("192.0.2.1/genesis"))).startsWith(Bytes.utf8("wcn-view 2\n").toArray());
+    assertThat(Files.readAllBytes(out.resolve("192.0.2.1/genesis")))
+        .startsWith(Bytes.utf8("wcn-view 2\n").toArray());
   }
 
   @Test

@@ -19,11 +19,9 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSchedule;
@@ -40,16 +38,10 @@ import network.wcn.domain.transfer.ReferenceCallCounts;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.ViewEvidence;
-import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
-import network.wcn.port.cluster.ContractRefusedException;
-import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
-import network.wcn.wire.MalformedMessageException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Copies shards from other operators into our own database: for a rebuild, and in migrations if
@@ -60,15 +52,13 @@ import org.slf4j.LoggerFactory;
  * back to that thread.
  */
 public final class MigrationService implements ClusterTracker.Listener, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(MigrationService.class);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
   private static final Duration STARTUP_POLL_INTERVAL = Duration.ofMillis(50);
-  private static final Duration PROGRESS_LOG_INTERVAL = Duration.ofSeconds(30);
 
   private final MigrationDriver driver;
   private final Parts parts;
-  private final OwnShards ownShards;
-  private final TransferRecords transferRecords;
+  private final MigrationSteps steps;
+  private final MigrationReporter reporter;
   private final DatabaseGate gate;
   private final FirstWrites firstWrites;
   private final Prober prober;
@@ -77,16 +67,9 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   private final Ticker ticker;
   private final WorkerThreads workers = new WorkerThreads();
   private final Thread thread;
-  private final DatabaseFailures databaseFailures;
   private Optional<ShardCopier> copier = Optional.empty();
-  private Optional<String> databaseProblem = Optional.empty();
-  private Optional<PeerId> otherDriver = Optional.empty();
   private OptionalLong migration = OptionalLong.empty();
   private Optional<ClusterView> latestView = Optional.empty();
-  private long copyingSinceNanos;
-  private long progressLoggedNanos;
-
-  private volatile MigrationProgress progress = MigrationProgress.NONE;
 
   /**
    * The service's dependencies.
@@ -109,17 +92,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     this.driver = driver;
     this.parts = parts;
     this.ticker = adapters.ticker();
-    this.ownShards = new OwnShards(parts.database, ticker);
-    this.transferRecords =
-        new TransferRecords(
-            parts.database,
-            adapters.settings().chain().contract(),
-            parts.operator::id,
-            adapters.clock(),
-            ticker);
+    this.steps = new MigrationSteps(driver, parts, workers);
+    this.reporter = new MigrationReporter(ticker);
     NodeInspector inspector = new NodeInspector(parts.transport, adapters.addresses(), ticker);
     this.gate = gate;
-    this.databaseFailures = new DatabaseFailures(ticker);
     this.firstWrites = new FirstWrites(ShardSet.ALL, gate::on);
     this.prober =
         new Prober(
@@ -152,7 +128,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   }
 
   public MigrationProgress progress() {
-    return progress;
+    return reporter.progress();
   }
 
   public ReplicaPhase replicaPhase() {
@@ -172,7 +148,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     if (!migrationId.equals(migration)) {
       closeCopier(); // This also cancels the copies of an aborted migration.
       migration = migrationId;
-      progress = new MigrationProgress(progress.status(), 0, 0, Duration.ZERO, Optional.empty());
+      reporter.onOtherMigration();
     }
     copier.ifPresent(activeCopier -> activeCopier.follow(view));
   }
@@ -190,9 +166,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                   parts.adapters.clock(),
                   ticker));
       copier.get().follow(latestView.orElseThrow());
-      copyingSinceNanos = ticker.nanos();
-      progressLoggedNanos = copyingSinceNanos;
-      databaseProblem = Optional.empty();
+      reporter.onCopyingStarted();
     }
     return copier.get();
   }
@@ -225,7 +199,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         firstWrites.nextProbes(now).forEach(this::probeForFirstWrites);
         MigrationStatus status = driver.status(now);
 
-        publishProgress(status);
+        reporter.publish(status, copier);
         if (status.phase() == MigrationStatus.Phase.IDLE && gate.replica().acceptsClientWrites()) {
           closeCopier();
         }
@@ -243,21 +217,9 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
 
   private void executeEffect(MigrationEffect effect) {
     switch (effect) {
-      case MigrationEffect.Check(MissingShards known) ->
-          runStep(() -> {
-            MissingShards answer = ownShards.syncMissingShards(known).orElse(known);
-            return () -> onMissingShards(answer);
-          });
-      case MigrationEffect.Load _ ->
-          runStep(() -> {
-            Optional<TransferRecord> found = transferRecords.load();
-            return () -> driver.recordLoaded(found, nowUnixNanos());
-          });
-      case MigrationEffect.Save(TransferRecord record) ->
-          runStep(() -> {
-            transferRecords.save(record);
-            return () -> driver.recordSaved(nowUnixNanos());
-          });
+      case MigrationEffect.Check(MissingShards known) -> steps.check(known, this::onMissingShards);
+      case MigrationEffect.Load _ -> steps.load();
+      case MigrationEffect.Save(TransferRecord record) -> steps.save(record);
       case MigrationEffect.ConfirmView _ ->
           workers.start(
               "confirm-view",
@@ -265,24 +227,10 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
                 ViewEvidence evidence = viewCheck.gather();
                 return () -> driver.viewChecked(evidence, nowUnixNanos());
               });
-      case MigrationEffect.Announce(List<ShardChange> changes) ->
-          runStep(() -> {
-            changes.forEach(ownShards::announce);
-            return driver::announced;
-          });
-      case MigrationEffect.DropShards(ShardChange change) ->
-          runStep(() -> {
-            ownShards.dropShards(change);
-            return () -> driver.shardsDropped(nowUnixNanos());
-          });
-      case MigrationEffect.Complete(long migration, ShardChange arrival) -> {
-        boolean hasCopied = driver.status(nowUnixNanos()).shards() > 0;
-        runStep(() -> {
-          ownShards.announce(arrival);
-          reportCompletion(migration, hasCopied);
-          return () -> driver.completionAccepted(nowUnixNanos());
-        });
-      }
+      case MigrationEffect.Announce(List<ShardChange> changes) -> steps.announce(changes);
+      case MigrationEffect.DropShards(ShardChange change) -> steps.dropShards(change);
+      case MigrationEffect.Complete(long migration, ShardChange arrival) ->
+          steps.complete(migration, arrival);
       case MigrationEffect.Copy copy -> copy(copy);
       case MigrationEffect.Probe probe -> probe(probe);
     }
@@ -326,7 +274,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
             return () -> onCopyEnded(effect, failure);
           } catch (TransferException e) {
             return () -> {
-              databaseProblem = Optional.ofNullable(e.getMessage());
+              reporter.setDatabaseProblem(Optional.ofNullable(e.getMessage()));
               driver.copyPostponed(effect);
             };
           }
@@ -334,123 +282,12 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
   }
 
   private void onCopyEnded(MigrationEffect.Copy copy, Optional<ShardCopier.Failure> failure) {
-    databaseProblem = Optional.empty();
+    reporter.setDatabaseProblem(Optional.empty());
     failure.ifPresentOrElse(
         failed ->
             driver.copyFailed(
                 copy, failed.source(), failed.miss().why(), failed.miss().kind(), nowUnixNanos()),
         () -> driver.copySucceeded(copy));
-  }
-
-  /** Blocking work that may fail. Returns the callback that reports its success to the driver. */
-  private interface Step {
-    Runnable call() throws InterruptedException;
-  }
-
-  private void runStep(Step step) {
-    workers.start(
-        "migration-step",
-        () -> {
-          try {
-            Runnable report = step.call();
-            return () -> {
-              databaseFailures.onSuccess();
-              report.run();
-            };
-          } catch (LinkException e) {
-            return () -> onDatabaseUnreachable(e);
-          } catch (TransferException | MalformedMessageException e) {
-            return failureReport(String.valueOf(e.getMessage()));
-          } catch (ChainException e) {
-            return failureReport("the contract cannot be reached: " + e.getMessage());
-          } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return failureReport("interrupted");
-          }
-        });
-  }
-
-  private void onDatabaseUnreachable(LinkException fault) {
-    if (databaseFailures.isDownAfterFailure()) {
-      failureReport("the operator's database does not answer: " + fault.getMessage()).run();
-    } else {
-      log.atDebug().setCause(fault).log("The database is busy or starting; retrying");
-      driver.stepFailed(
-          "waiting for the operator's database, which is busy or starting", nowUnixNanos());
-    }
-  }
-
-  private Runnable failureReport(String why) {
-    return () -> {
-      log.atWarn().addKeyValue("reason", why).log("A step of copying shards failed; retrying");
-      driver.stepFailed(why, nowUnixNanos());
-    };
-  }
-
-  private void reportCompletion(long migration, boolean hasCopied) {
-    if (hasCopied) {
-      // Empty shards send no records, but their source may have purged tombstones, so the
-      // database must still be told that shards were copied.
-      try (DatabaseWriter writer = new DatabaseWriter(parts.database, parts.streams, ticker)) {
-        writer.sendEmptyTransfer();
-      }
-    }
-    try {
-      parts.contract.submit(new ContractCall.CompleteMigration(migration));
-      log.atInfo().addKeyValue("migration", migration).log("The operator has all of its data");
-    } catch (ContractRefusedException e) {
-      // The migration ended or was aborted, or another node reported first. The next view
-      // shows which.
-      log.atInfo()
-          .addKeyValue("reason", e.getMessage())
-          .log("The contract no longer needs this operator to report completion of the migration");
-    }
-  }
-
-  private void publishProgress(MigrationStatus status) {
-    if (status.phase() == MigrationStatus.Phase.STANDING_BY
-        && !status.otherDriver().equals(otherDriver)) {
-      log.atWarn()
-          .addKeyValue("node", status.otherDriver().get())
-          .log(
-              "Another node of this operator drives the migration; only one should hold the"
-                  + " signing key. This node takes over if the other is silent for 30 s");
-    }
-    otherDriver = status.otherDriver();
-    if (status.isViewUnconfirmed() && !progress.status().isViewUnconfirmed()) {
-      log.atWarn()
-          .addKeyValue("reason", status.problem().orElseThrow())
-          .log("The cluster view is not confirmed");
-    }
-    if (!status.awaited().isEmpty() && !status.awaited().equals(progress.status().awaited())) {
-      log.atWarn()
-          .addKeyValue("slots", status.awaited())
-          .log("The rebuild is waiting for operators that may hold the only copy of some records");
-    }
-    progress =
-        copier
-            .map(activeCopier ->
-                new MigrationProgress(
-                    status,
-                    activeCopier.records(),
-                    activeCopier.bytes(),
-                    Duration.ofNanos(ticker.nanos() - copyingSinceNanos),
-                    databaseProblem))
-            .orElseGet(() -> progress.with(status));
-    copier.ifPresent(activeCopier -> logProgress(status, activeCopier));
-  }
-
-  private void logProgress(MigrationStatus status, ShardCopier activeCopier) {
-    boolean isDue = ticker.nanos() - progressLoggedNanos >= PROGRESS_LOG_INTERVAL.toNanos();
-    if (isDue && status.copied() < status.shards()) {
-      progressLoggedNanos = ticker.nanos();
-      log.atInfo()
-          .addKeyValue("shards", status.copied())
-          .addKeyValue("of", status.shards())
-          .addKeyValue("records", activeCopier.records())
-          .addKeyValue("bytes", activeCopier.bytes())
-          .log("Copying shards");
-    }
   }
 
   /** Asks the chain or the other operators for the current view. Blocks. */
