@@ -5,21 +5,16 @@ import static network.wcn.harness.Waiting.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.metrics.PrometheusText;
+import network.wcn.bench.compare.Machines;
 import network.wcn.bench.compare.Workspace;
-import network.wcn.cli.Main;
-import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
 
 /** The servers of a benchmark of relays, each a process with the options of the packages. */
 final class RelayStage implements AutoCloseable {
-  private static final List<String> HOSTS = List.of("127.0.0.1", "127.0.0.2", "127.0.0.3");
 
-  private final Path directory;
   private final Workspace place;
 
   /** A relay, whose metrics are on the next port. */
@@ -36,40 +31,19 @@ final class RelayStage implements AutoCloseable {
   }
 
   RelayStage(Path directory) throws IOException {
-    this.directory = directory;
     this.place = new Workspace(directory);
   }
 
   /** Starts three of {@code wcn server}, and returns the variables of their client. */
   Map<String, String> startMachines() throws IOException, InterruptedException {
-    Path net = directory.resolve("net");
-    String _ =
-        place.run(
-            ChildProcess.java(
-                Main.class,
-                "network",
-                "init",
-                "--out=" + net,
-                "--host=" + String.join(",", HOSTS),
-                "--base-port=" + TestPorts.reserve(TestPorts.MAX_COUNT)));
-    List<ProcessHandle> servers = new ArrayList<>();
-    for (String host : HOSTS) {
-      servers.add(
-          place.startServer(
-              host,
-              packaged(
-                  options("machine"),
-                  "network.wcn.app.server.Main",
-                  "--dir=" + net.resolve(host))));
-    }
-    place.await(
-        ChildProcess.java(Main.class, "network", "status", "--wait", "--dir=" + net), servers);
-    return Map.of("WCN_CONFIG", net.resolve("client.json").toString());
+    Machines machines = Machines.start(place, 3, TestPorts.reserve(TestPorts.MAX_COUNT));
+    return Map.of("WCN_CONFIG", machines.clientFile().toString());
   }
 
   Running startRelay(Map<String, String> variables) throws IOException {
     int port = TestPorts.reserve(2);
-    ProcessBuilder relay = packaged("network.wcn.relay.Main");
+    ProcessBuilder relay = place.wcn("relay");
+    relay.environment().put("EVENT_LOOPS", "1");
     relay.environment().putAll(variables);
     relay
         .environment()
@@ -88,23 +62,6 @@ final class RelayStage implements AutoCloseable {
         .atMost(Duration.ofMinutes(2))
         .until(() -> Devnet.page(port + 1, "/health/ready").filter(HttpReply::isOk).isPresent());
     return new Running(port, process);
-  }
-
-  private static ProcessBuilder packaged(String... words) {
-    ProcessBuilder java =
-        new ProcessBuilder(
-            ProjectDirectory.java(),
-            options("server"),
-            options("tuning"),
-            "-cp",
-            System.getProperty("java.class.path"));
-    java.command().addAll(List.of(words));
-    java.environment().put("EVENT_LOOPS", "1");
-    return java;
-  }
-
-  private static String options(String name) {
-    return "@" + ProjectDirectory.serverOptions().resolveSibling(name + ".options");
   }
 
   @Override

@@ -56,8 +56,8 @@ class SmallMachineBenchIT {
   void machinesStayWithinTheirBudget(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
       throws Exception {
     try (ExecutorService threads = Executors.newCachedThreadPool();
-        SmallMachines machines = new SmallMachines(directory)) {
-      machines.start(1);
+        SmallMachines machines = new SmallMachines(directory, 1)) {
+      machines.start();
       try (WcnClient client = machines.connect()) {
         Records records = client.records();
         IntStream.range(0, RECORDS).forEach(index -> records.set(key(index), VALUE, TTL));

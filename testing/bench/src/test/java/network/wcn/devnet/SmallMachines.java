@@ -12,11 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.metrics.PrometheusText;
@@ -42,69 +39,50 @@ final class SmallMachines implements AutoCloseable {
   /** With less memory in a container, Java chooses the serial collector. */
   private static final int MIN_G1_MIB = 1792;
 
-  private final Path network;
   private final Workspace place;
-  private final List<ProcessHandle> processes = new CopyOnWriteArrayList<>();
+  private final Machines machines;
+  private final int count;
 
-  SmallMachines(Path directory) throws IOException {
-    this.network = directory.resolve("network");
+  SmallMachines(Path directory, int count) throws IOException, InterruptedException {
     this.place = new Workspace(directory, CHECKOUT);
+    this.machines = Machines.create(place, count, BASE_PORT, "--gateway", "--relay");
+    this.count = count;
   }
 
-  /** Creates a network, and returns when it serves. */
-  void start(int count) throws IOException, InterruptedException {
-    String hosts =
-        IntStream.range(0, count).mapToObj(Machines::host).collect(Collectors.joining(","));
-    String _ =
-        place.run(
-            place.wcn(
-                "network",
-                "init",
-                "--gateway",
-                "--relay",
-                "--host=" + hosts,
-                "--out=" + network,
-                "--base-port=" + BASE_PORT));
+  /** Returns when the network serves. */
+  void start() throws IOException, InterruptedException {
     for (int machine = 0; machine < count; machine++) {
       startNext();
     }
-    place.await(command("status", "--wait"), processes);
+    machines.awaitReady();
   }
 
   /** Starts another machine as soon as its directory is written. */
   void startNext() throws IOException {
-    Path folder = folder(processes.size());
-    await().until(() -> Files.exists(folder.resolve("gateway.env")));
-    ProcessBuilder server = place.wcn("server", "--dir=" + folder);
+    int next = processes().size();
+    await().until(() -> Files.exists(folder(next).resolve("gateway.env")));
     String options =
         "-XX:MaxRAM=%dm -XX:+Use%sGC"
             .formatted(MEMORY_MIB, MEMORY_MIB < MIN_G1_MIB ? "Serial" : "G1");
-    server.environment().merge("WCN_JAVA_OPTS", options, (given, own) -> own + " " + given);
-    processes.add(place.startServer(Machines.host(processes.size()), server));
+    machines.startMachine(
+        next,
+        variables -> variables.merge("WCN_JAVA_OPTS", options, (given, own) -> own + " " + given));
   }
 
   Path folder(int machine) {
-    return network.resolve(Machines.host(machine));
+    return machines.folder(machine);
   }
 
-  private ProcessBuilder command(String... words) {
-    ProcessBuilder command = place.wcn("network");
-    command.command().addAll(List.of(words));
-    command.command().add("--dir=" + network);
-    return command;
-  }
-
-  /** Runs a subcommand of {@code wcn network}, which must succeed. */
   String run(String... words) throws IOException, InterruptedException {
-    return place.run(command(words));
+    return machines.runNetworkCommand(words);
   }
 
   List<ProcessHandle> processes() {
-    return List.copyOf(processes);
+    return machines.processes();
   }
 
   WcnClient connect() {
-    return WcnClient.builder().config(ClientConfig.read(network.resolve("client.json"))).connect();
+    return WcnClient.builder().config(ClientConfig.read(machines.clientFile())).connect();
   }
 
   String relayUrl() {
@@ -131,7 +109,8 @@ final class SmallMachines implements AutoCloseable {
 
   /** Returns a number from the kernel's status of a machine; sizes are in KiB. */
   long status(int machine, String name) throws IOException {
-    String status = Files.readString(Path.of("/proc/" + processes.get(machine).pid() + "/status"));
+    String status =
+        Files.readString(Path.of("/proc/" + processes().get(machine).pid() + "/status"));
     return Long.parseLong(
         Pattern.compile(name + ":\\s*(\\d+)")
             .matcher(status)

@@ -47,8 +47,8 @@ class SoakBenchIT {
   @Test
   void nothingGrows(@TempDir Path directory) throws Exception {
     List<List<Long>> samples = new ArrayList<>();
-    try (SmallMachines machines = new SmallMachines(directory)) {
-      machines.start(MACHINES);
+    try (SmallMachines machines = new SmallMachines(directory, MACHINES)) {
+      machines.start();
       try (WcnClient client = machines.connect()) {
         System.out.println("Sums of all machines, after a garbage collection: " + COLUMNS);
         while (samples.size() < SAMPLES) {

@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.adapter.raft.VoterAddress;
@@ -45,7 +46,7 @@ public final class Machines {
   private final Path directory;
   private final int count;
   private final int basePort;
-  private final SortedMap<Integer, ProcessHandle> running = new TreeMap<>();
+  private final SortedMap<Integer, ProcessHandle> running = new ConcurrentSkipListMap<>();
 
   private Machines(Workspace place, int count, int basePort) {
     this.place = place;
@@ -86,14 +87,34 @@ public final class Machines {
     return basePort + machine * PORT_STEP + METRICS_OFFSET;
   }
 
+  /** Starts a machine with its share of this computer's cores and memory. */
   public void startMachine(int machine) throws IOException {
-    ProcessBuilder server = place.wcn("server", "--dir=" + folder(machine));
     int loops = Math.max(1, Runtime.getRuntime().availableProcessors() / count);
-    server.environment().putIfAbsent("EVENT_LOOPS", String.valueOf(loops));
-    server.environment().putIfAbsent("ROCKSDB_BLOCK_CACHE_SIZE", String.valueOf(CACHE_BYTES));
-    // Calls that bypass the client library cannot open the client's private namespace.
-    server.environment().put("AUTH_SHARED_NAMESPACE", "allow");
+    startMachine(
+        machine,
+        variables -> {
+          variables.putIfAbsent("EVENT_LOOPS", String.valueOf(loops));
+          variables.putIfAbsent("ROCKSDB_BLOCK_CACHE_SIZE", String.valueOf(CACHE_BYTES));
+          // Calls that bypass the client library cannot open the client's private namespace.
+          variables.put("AUTH_SHARED_NAMESPACE", "allow");
+        });
+  }
+
+  /**
+   * Starts a machine with the default settings, and what {@code settings} adds to its environment.
+   */
+  public void startMachine(int machine, Consumer<Map<String, String>> settings) throws IOException {
+    ProcessBuilder server = place.wcn("server", "--dir=" + folder(machine));
+    settings.accept(server.environment());
     running.put(machine, place.startServer(host(machine), server));
+  }
+
+  /** Runs a subcommand of {@code wcn network}, which must succeed, and returns its output. */
+  public String runNetworkCommand(String... words) throws IOException, InterruptedException {
+    ProcessBuilder command = place.wcn("network");
+    command.command().addAll(List.of(words));
+    command.command().add("--dir=" + directory);
+    return place.run(command);
   }
 
   public void awaitReady() throws IOException, InterruptedException {

@@ -5,10 +5,10 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.CommandException;
@@ -28,7 +28,7 @@ public final class Workspace implements AutoCloseable {
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   private final Path directory;
-  private final Path checkout;
+  private final Function<List<String>, ProcessBuilder> launcher;
   private final List<Supplier<List<ProcessHandle>>> processGroups = new CopyOnWriteArrayList<>();
   private final Thread shutdownHook = Thread.ofPlatform().unstarted(this::killAll);
 
@@ -40,7 +40,21 @@ public final class Workspace implements AutoCloseable {
    * Creates a workspace that runs the {@code wcn} script of another checkout, which must be built.
    */
   public Workspace(Path directory, Path checkout) throws IOException {
-    this.checkout = checkout;
+    this(
+        directory,
+        arguments -> {
+          ProcessBuilder script = new ProcessBuilder(checkout.resolve("wcn").toString());
+          script.command().addAll(arguments);
+          return script;
+        });
+  }
+
+  /**
+   * Creates a workspace in which {@code launcher} makes the command for arguments of {@code wcn}.
+   */
+  public Workspace(Path directory, Function<List<String>, ProcessBuilder> launcher)
+      throws IOException {
+    this.launcher = launcher;
     this.directory = Files.createDirectories(directory);
     Runtime.getRuntime().addShutdownHook(shutdownHook);
   }
@@ -49,11 +63,8 @@ public final class Workspace implements AutoCloseable {
     return directory.resolve(name);
   }
 
-  /** Returns a command of the checkout's {@code wcn}. */
   public ProcessBuilder wcn(String... arguments) {
-    List<String> command = new ArrayList<>(List.of(arguments));
-    command.addFirst(checkout.resolve("wcn").toString());
-    return new ProcessBuilder(command);
+    return launcher.apply(List.of(arguments));
   }
 
   /**

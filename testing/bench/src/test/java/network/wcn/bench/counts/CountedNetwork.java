@@ -15,11 +15,9 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.bench.compare.Machines;
 import network.wcn.bench.compare.Workspace;
@@ -50,54 +48,34 @@ final class CountedNetwork implements AutoCloseable {
   record Counts(
       double allocatedBytes, double wakeUps, double lookups, double seeks, double writes) {}
 
-  private final Path directory;
   private final Workspace place;
   private final Socket gateway = new Socket();
   private final List<CountedServer> servers = new ArrayList<>();
   private long sequence;
 
-  CountedNetwork(Path directory) throws IOException {
-    this.directory = directory;
-    this.place = new Workspace(directory);
+  CountedNetwork(Workspace place) {
+    this.place = place;
   }
 
-  /** Starts the machines. {@code wcn} makes the command for the given arguments. */
-  void start(int count, Function<List<String>, ProcessBuilder> wcn)
-      throws IOException, InterruptedException, AttachNotSupportedException {
-    Path network = directory.resolve("network");
+  void start(int count) throws IOException, InterruptedException, AttachNotSupportedException {
     int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
-    List<String> hosts = IntStream.range(0, count).mapToObj(Machines::host).toList();
-    String _ =
-        place.run(
-            wcn.apply(
-                List.of(
-                    "network",
-                    "init",
-                    "--gateway",
-                    "--host=" + String.join(",", hosts),
-                    "--out=" + network,
-                    "--base-port=" + basePort)));
-    List<ProcessHandle> processes = new ArrayList<>();
-    for (String host : hosts) {
-      ProcessBuilder server = wcn.apply(List.of("server", "--dir=" + network.resolve(host)));
-      server
-          .environment()
-          .putAll(
-              Map.of(
-                  "EVENT_LOOPS",
-                  "1",
-                  "ROCKSDB_ENABLE_METRICS",
-                  "true",
-                  "JDK_JAVA_OPTIONS",
-                  "-Djava.rmi.server.hostname=127.0.0.1"));
-      processes.add(place.startServer(host, server));
+    Machines machines = Machines.create(place, count, basePort, "--gateway");
+    for (int machine = 0; machine < count; machine++) {
+      machines.startMachine(
+          machine,
+          variables -> {
+            variables.put("EVENT_LOOPS", "1");
+            variables.put("ROCKSDB_ENABLE_METRICS", "true");
+            variables.put("JDK_JAVA_OPTIONS", "-Djava.rmi.server.hostname=127.0.0.1");
+          });
     }
-    place.await(wcn.apply(List.of("network", "status", "--wait", "--dir=" + network)), processes);
+    machines.awaitReady();
+    List<ProcessHandle> processes = machines.processes();
     for (int machine = 0; machine < count; machine++) {
       servers.add(
           new CountedServer(processes.get(machine).pid(), Machines.metricsPort(basePort, machine)));
     }
-    String _ = place.awaitPort(hosts.getFirst(), basePort + GATEWAY_OFFSET, processes);
+    String _ = place.awaitPort(Machines.host(0), basePort + GATEWAY_OFFSET, processes);
     gateway.connect(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), basePort + GATEWAY_OFFSET));
     gateway.setSoTimeout(60_000);

@@ -2,8 +2,8 @@ package network.wcn.bench.counts;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import network.wcn.bench.compare.Workspace;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.Timeout;
@@ -31,9 +31,9 @@ class CountsBenchIT {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void countWork(int machines, @TempDir Path directory) throws Exception {
-    try (CountedNetwork network = new CountedNetwork(directory)) {
+    try (CountedNetwork network = new CountedNetwork(new Workspace(directory, CHECKOUT))) {
       System.out.printf("Starting and warming up %d machine(s)...%n", machines);
-      network.start(machines, CountsBenchIT::wcn);
+      network.start(machines);
       network.warmUp(WARM_UP_PER_MACHINE.multipliedBy(machines));
       System.out.println(
           "command    bytes  copies  system calls  wake-ups  lookups  seeks  writes");
@@ -55,11 +55,5 @@ class CountsBenchIT {
             usual.writes());
       }
     }
-  }
-
-  private static ProcessBuilder wcn(List<String> arguments) {
-    ProcessBuilder command = new ProcessBuilder(CHECKOUT.resolve("wcn").toString());
-    command.command().addAll(arguments);
-    return command;
   }
 }

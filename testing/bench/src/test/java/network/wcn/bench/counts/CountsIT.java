@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import network.wcn.bench.compare.Workspace;
 import network.wcn.devnet.ProjectDirectory;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
@@ -37,8 +38,8 @@ class CountsIT {
 
   @Test
   void commonCommandsDoNoMoreWorkThanRecorded(@TempDir Path directory) throws Exception {
-    try (CountedNetwork network = new CountedNetwork(directory)) {
-      network.start(1, CountsIT::wcn);
+    try (CountedNetwork network = new CountedNetwork(new Workspace(directory, CountsIT::wcn))) {
+      network.start(1);
       for (Expected expected : EXPECTED) {
         // Class loading and scans only add work, so one sample within the limits is enough.
         await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> check(network, expected));

@@ -4,10 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import network.wcn.bench.load.ResourceUse;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.LinkException;
@@ -31,21 +29,9 @@ record EchoLoad(
       RpcLink link, int callers, int requestBytes, int seconds, ProcessHandle server)
       throws InterruptedException {
     Bytes request = Bytes.wrap(new byte[requestBytes]);
-    return measure(List.of(link), callers, StorageMethod.GET, () -> request, seconds, server);
-  }
-
-  /** Spreads the callers over {@code links}; {@code requests} is called on any thread. */
-  static EchoLoad measure(
-      List<RpcLink> links,
-      int callers,
-      RpcMethod method,
-      Supplier<Bytes> requests,
-      int seconds,
-      ProcessHandle server)
-      throws InterruptedException {
-    Run run = new Run(method, requests);
+    Run run = new Run(request);
     for (int i = 0; i < callers; i++) {
-      run.new Caller(links.get(i % links.size())).call();
+      run.new Caller(link).call();
     }
     pause(seconds);
     List<ProcessHandle> processes = List.of(server, ProcessHandle.current());
@@ -64,15 +50,13 @@ record EchoLoad(
 
   /** What the callers share; answers come on the transport's event thread. */
   private static final class Run {
-    private final RpcMethod method;
-    private final Supplier<Bytes> requests;
+    private final Bytes request;
     private final Histogram micros = new Histogram(3);
     private long failed;
     private boolean isOver;
 
-    Run(RpcMethod method, Supplier<Bytes> requests) {
-      this.method = method;
-      this.requests = requests;
+    Run(Bytes request) {
+      this.request = request;
     }
 
     synchronized void clear() {
@@ -111,7 +95,7 @@ record EchoLoad(
 
       void call() {
         begunNanos = Ticker.system().nanos();
-        link.call(method, requests.get(), Deadline.after(Ticker.system(), PATIENCE), this);
+        link.call(StorageMethod.GET, request, Deadline.after(Ticker.system(), PATIENCE), this);
       }
 
       @Override
