@@ -107,6 +107,33 @@ class ReleasedTest {
   }
 
   @Test
+  void noFurtherTypeOfTheDomainBecomesPublic() throws IOException {
+    assertNoNewDomainType();
+  }
+
+  private static void assertNoNewDomainType() throws IOException {
+    List<String> types =
+        publicSignatures().stream()
+            .filter(line -> line.matches("domain\\.\\S+ (class|interface)"))
+            .toList();
+    assertEquals(
+        "",
+        missing(types, released("java")),
+        """
+        These types of the domain can now be reached from the public API, which would freeze them.
+        Keep them out of its signatures. If a released sealed type needs a new case, list that in
+        internal-types.txt. To publish a type, add its line to java.txt by hand.
+        """);
+  }
+
+  private static Set<String> publicSignatures() throws IOException {
+    Set<Class<?>> types = JavaSignatures.publicTypes(ROOT);
+    released("internal-types")
+        .forEach(name -> types.remove(JavaSignatures.typeOf(name).orElseThrow()));
+    return JavaSignatures.of(types);
+  }
+
+  @Test
   void everyCommandAndOptionIsStillThere() throws IOException {
     assertKept(released("commands"), CommandSignatures.of(Main.commandLine()));
   }
@@ -154,6 +181,7 @@ class ReleasedTest {
     if (Boolean.getBoolean("wcn.release")) {
       // Recording a new abstract method of a released type would hide that it breaks programs.
       assertNoNewAbstractMethod();
+      assertNoNewDomainType();
       recorded.addAll(present);
       Files.write(file, recorded);
     }
@@ -172,7 +200,7 @@ class ReleasedTest {
 
   private static Set<String> present(String list) throws IOException {
     return switch (list) {
-      case "java" -> JavaSignatures.of(JavaSignatures.publicTypes(ROOT));
+      case "java" -> publicSignatures();
       case "commands" -> CommandSignatures.of(Main.commandLine());
       case "server-variables" -> serverVariables();
       case "command-variables" -> commandVariables();
