@@ -148,32 +148,14 @@ public record EvmSettings(
 
   /** Returns these settings with other intervals of polling, without and with a subscription. */
   public EvmSettings withPollIntervals(Duration unsubscribed, Duration subscribed) {
-    return new EvmSettings(
-        providers,
-        chainId,
-        unsubscribed,
-        requestTimeout,
-        transactionTimeout,
-        feeBumpAfter,
-        confirmations,
-        maxGasPriceGwei,
-        subscribed,
-        proxies,
-        replaceNonce,
-        journalDirectory);
+    return with(providers, unsubscribed, subscribed, proxies, replaceNonce, journalDirectory);
   }
 
   /** Returns these settings without failover. */
   public EvmSettings withOnlyProvider(URI provider) {
-    return new EvmSettings(
+    return with(
         List.of(provider),
-        chainId,
         pollInterval,
-        requestTimeout,
-        transactionTimeout,
-        feeBumpAfter,
-        confirmations,
-        maxGasPriceGwei,
         subscribedPollInterval,
         proxies,
         replaceNonce,
@@ -182,15 +164,9 @@ public record EvmSettings(
 
   /** Returns these settings with other proxies. */
   public EvmSettings withProxies(ProxyVariables newProxies) {
-    return new EvmSettings(
+    return with(
         providers,
-        chainId,
         pollInterval,
-        requestTimeout,
-        transactionTimeout,
-        feeBumpAfter,
-        confirmations,
-        maxGasPriceGwei,
         subscribedPollInterval,
         newProxies,
         replaceNonce,
@@ -199,15 +175,9 @@ public record EvmSettings(
 
   /** Returns these settings with a {@link #replaceNonce}. */
   public EvmSettings withReplaceNonce(long nonce) {
-    return new EvmSettings(
+    return with(
         providers,
-        chainId,
         pollInterval,
-        requestTimeout,
-        transactionTimeout,
-        feeBumpAfter,
-        confirmations,
-        maxGasPriceGwei,
         subscribedPollInterval,
         proxies,
         OptionalLong.of(nonce),
@@ -222,19 +192,35 @@ public record EvmSettings(
         directory
             .apply("XDG_STATE_HOME")
             .or(() -> directory.apply("HOME").map(home -> home.resolve(".local/state")));
-    return new EvmSettings(
+    return with(
         providers,
-        chainId,
         pollInterval,
+        subscribedPollInterval,
+        proxies,
+        replaceNonce,
+        state.map(path -> path.resolve("wcn/transactions")));
+  }
+
+  private EvmSettings with(
+      List<URI> newProviders,
+      Duration unsubscribed,
+      Duration subscribed,
+      ProxyVariables newProxies,
+      OptionalLong nonce,
+      Optional<Path> journal) {
+    return new EvmSettings(
+        newProviders,
+        chainId,
+        unsubscribed,
         requestTimeout,
         transactionTimeout,
         feeBumpAfter,
         confirmations,
         maxGasPriceGwei,
-        subscribedPollInterval,
-        proxies,
-        replaceNonce,
-        state.map(path -> path.resolve("wcn/transactions")));
+        subscribed,
+        newProxies,
+        nonce,
+        journal);
   }
 
   /** Returns how long a provider is trusted before its newest block is checked again. */
