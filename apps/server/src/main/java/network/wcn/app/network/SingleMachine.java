@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,8 +56,12 @@ public final class SingleMachine {
 
   @Mixin private ServiceOptions services = new ServiceOptions();
 
-  /** Creates the network if {@code --single} is given and the folder has no settings yet. */
-  public void prepare(Path folder) {
+  /**
+   * Creates the network if {@code --single} is given and the folder has no settings yet, and
+   * returns whether it has done so.
+   */
+  @CanIgnoreReturnValue
+  public boolean prepare(Path folder) {
     Output output = Output.of(command.commandLine());
     if (host.isEmpty()) {
       if (basePort.isPresent() || !services.chosen().isEmpty()) {
@@ -68,7 +73,9 @@ public final class SingleMachine {
       ignoredOptions(folder).forEach(output::warn);
     } else {
       create(new NetworkDirectory(folder), output);
+      return true;
     }
+    return false;
   }
 
   private List<String> ignoredOptions(Path folder) {

@@ -81,9 +81,12 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Override
   public void run() {
     MachineFolder folder = folder();
-    single.prepare(folder.path());
+    boolean isNewNetwork = single.prepare(folder.path());
     Map<String, String> processVariables = folder.variables(MachineFolder.NODE);
     LogConfigurator.useServerSettings(new GivenVariables(processVariables));
+    if (isNewNetwork) {
+      LogConfigurator.hideRoutineLines(new GivenVariables(processVariables));
+    }
     ServerProcess.run(
         // If node.env is missing, reading the settings reports that, with advice.
         folder.has(MachineFolder.NODE) ? processVariables : environment,

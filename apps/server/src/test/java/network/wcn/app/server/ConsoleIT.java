@@ -7,7 +7,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import network.wcn.domain.Bytes;
 import network.wcn.tck.process.ChildProcess;
@@ -29,7 +28,9 @@ class ConsoleIT {
             "--dir",
             folder,
             "--base-port=" + TestPorts.reserve(50));
-    command.environment().putAll(Map.of("LOG_FORMAT", "text", "LOG_LEVEL", "info"));
+    command.environment().put("LOG_FORMAT", "text");
+    command.environment().remove("LOG_LEVEL");
+    command.command().add(command.command().indexOf("-cp"), "-Dwcn.log.level=info");
 
     try (ChildProcess server = ChildProcess.start(command)) {
       URI redis = URI.create(server.awaitLine(Pattern.compile("Redis: +(.+)")).group(1));
@@ -40,11 +41,14 @@ class ConsoleIT {
       assertThat(server.awaitLine(Pattern.compile("Try: +(.+)")).group(1))
           .isEqualTo("wcn client set greeting hello --config '" + folder + "/client.json'");
       assertThat(server.lines())
-          .anyMatch(line -> line.contains(" INFO  Serving ("))
+          .noneMatch(line -> line.contains(" INFO  Serving ("))
           .noneMatch(line -> line.startsWith("{"));
       assertThat(doctor(folder))
           .anyMatch(line -> line.startsWith("OK"))
           .noneMatch(line -> line.startsWith("{"));
+
+      int _ = server.terminate();
+      assertThat(server.lines()).anyMatch(line -> line.contains(" INFO  Shut down ("));
     }
   }
 

@@ -12,6 +12,7 @@ import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.environment.GivenVariables;
 import network.wcn.app.base.environment.ShellWords;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.log.LogConfigurator;
 import network.wcn.app.base.log.LogFormat;
 import network.wcn.clientapp.ListenerSettings;
 import org.slf4j.Logger;
@@ -54,6 +55,7 @@ final class ReadyNotice {
     if (LogFormat.of(new GivenVariables(settings.folder().variables(MachineFolder.NODE)))
         == LogFormat.TEXT) {
       System.err.print("\n" + text() + "\n");
+      LogConfigurator.showRoutineLines();
       return;
     }
     LoggingEventBuilder record = log.atInfo();

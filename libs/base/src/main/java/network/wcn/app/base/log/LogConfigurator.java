@@ -3,6 +3,7 @@ package network.wcn.app.base.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.Appender;
@@ -62,6 +63,29 @@ public final class LogConfigurator extends ContextAwareBase implements Configura
           .forEach(logger -> logger.setLevel(null));
       apply(logback, variables);
     }
+  }
+
+  /**
+   * Keeps records below the level of a warning off the terminal until {@link #showRoutineLines},
+   * unless the user has chosen a level or the format is JSON. Support bundles still get them.
+   */
+  public static void hideRoutineLines(GivenVariables variables) {
+    if (LogFormat.of(variables) == LogFormat.TEXT && !LogLevels.isChosen(variables)) {
+      ThresholdFilter warnings = new ThresholdFilter();
+      warnings.setLevel(Level.WARN.toString());
+      warnings.start();
+      console().ifPresent(console -> console.addFilter(warnings));
+    }
+  }
+
+  public static void showRoutineLines() {
+    console().ifPresent(Appender::clearAllFilters);
+  }
+
+  private static Optional<Appender<ILoggingEvent>> console() {
+    return LoggerFactory.getILoggerFactory() instanceof LoggerContext logback
+        ? Optional.ofNullable(logback.getLogger(Logger.ROOT_LOGGER_NAME).getAppender(CONSOLE))
+        : Optional.empty();
   }
 
   private static void apply(LoggerContext logback, GivenVariables variables) {

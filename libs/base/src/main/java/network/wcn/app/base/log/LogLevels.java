@@ -83,8 +83,11 @@ public record LogLevels(Optional<Level> root, Map<String, Optional<Level>> targe
 
   /** Returns whether this process is a command whose user has not asked for a log. */
   static boolean isCliMode(GivenVariables variables) {
-    return CLI_MODE.equals(System.getProperty(DEFAULT_LEVEL_PROPERTY))
-        && variables.text(VARIABLE).isEmpty();
+    return CLI_MODE.equals(System.getProperty(DEFAULT_LEVEL_PROPERTY)) && !isChosen(variables);
+  }
+
+  static boolean isChosen(GivenVariables variables) {
+    return variables.text(VARIABLE).isPresent();
   }
 
   /** Registers the setting in {@code in}, with a warning if its value is invalid. */
