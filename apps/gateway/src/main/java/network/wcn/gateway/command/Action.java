@@ -97,7 +97,27 @@ public sealed interface Action {
      * get.
      */
     public boolean removesFields() {
-      return command.equals("hdel") || command.equals("hgetdel") || command.equals("srem");
+      return switch (command) {
+        // An expiration in the past deletes a field too.
+        case "hdel",
+            "hgetdel",
+            "srem",
+            "hgetex",
+            "hexpire",
+            "hpexpire",
+            "hexpireat",
+            "hpexpireat" ->
+            true;
+        default -> false;
+      };
+    }
+
+    /**
+     * Returns whether its order matters beside commands on other fields. HSETEX can add, remove,
+     * and test if the key exists.
+     */
+    public boolean concernsWholeKey() {
+      return fields.isEmpty() || command.equals("hsetex");
     }
 
     /**

@@ -40,7 +40,7 @@ final class KeyOrder {
       this.blocksReads = work.blocksReads();
       this.removes = work.removesFields();
       this.isOfSet = work.isOfSet();
-      this.fields = work.fields();
+      this.fields = work.concernsWholeKey() ? Set.of() : work.fields();
       this.start = start;
     }
 

@@ -43,6 +43,11 @@ class KeyOrderTest {
     "hset, hset, true",
     "sadd, sadd, true",
     "hdel, hset, false",
+    "hexpireat, hset, false",
+    "hgetex, hset, false",
+    "hexpire, hpexpire, true",
+    "hset, hsetex, false",
+    "hsetex, hsetex, false",
     "hset, sadd, false",
     "srem, hdel, false"
   })
