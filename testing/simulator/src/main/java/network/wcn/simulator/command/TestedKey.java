@@ -194,11 +194,12 @@ final class TestedKey {
     attempt.replies = Optional.of(replies);
     attempt.end = position++;
     history.add(attempt);
-    // The client settles its earlier updates before it uses the key again.
+    // The client settles its earlier updates before it uses the key again, unless disks are full.
     for (Attempt open : List.copyOf(unknown)) {
       if (attempt.step.kind() == Step.Kind.ATOMIC_WRITE
           && open.application == attempt.application
-          && open.failedAt < attempt.begin) {
+          && open.failedAt < attempt.begin
+          && world.operators.stream().allMatch(operator -> operator.database.hasRoom())) {
         open.end = position++;
         unknown.remove(open);
       }

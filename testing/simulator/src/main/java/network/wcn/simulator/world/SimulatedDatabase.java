@@ -299,14 +299,16 @@ public final class SimulatedDatabase {
     if (lacksAnyOf(ShardSet.ALL)) {
       return DatabaseGc.Health.INCOMPLETE;
     }
-    return disk.level() == DiskBudget.Level.ALL_WRITES
-        ? DatabaseGc.Health.OK
-        : DatabaseGc.Health.DISK_FULL;
+    return hasRoom() ? DatabaseGc.Health.OK : DatabaseGc.Health.DISK_FULL;
+  }
+
+  public boolean hasRoom() {
+    return disk.level() == DiskBudget.Level.ALL_WRITES;
   }
 
   /** Returns whether the disk is full, and GC does not yet remove what expired in a downtime. */
   public boolean awaitsGcClockForSpace() {
-    return disk.level() != DiskBudget.Level.ALL_WRITES && gc.isClockBehind();
+    return !hasRoom() && gc.isClockBehind();
   }
 
   public boolean hasCopiedSince(long nanos) {

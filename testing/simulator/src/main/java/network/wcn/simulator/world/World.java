@@ -150,7 +150,9 @@ public final class World {
         new Clocks(
             queue,
             random.split(),
-            !conditions.runsCommands() || conditions.has(Hazard.SERVER_CLOCK_SKEW));
+            !conditions.runsCommands()
+                || (conditions.has(Hazard.SERVER_CLOCK_SKEW)
+                    && !conditions.has(Hazard.FORMAT_1_HEADERS)));
     this.network = new Links(queue, random.split(), settings, outdated::isRefusedBetween);
     this.chain = new SimulatedChain(this, random.split());
     for (int slot = 0; slot < settings.operators(); slot++) {
