@@ -81,7 +81,7 @@ final class DataExport {
       return;
     }
     send(frames, new ReadDataMessage.Accepted(request.among().isPresent()));
-    try (Sender sender = new Sender(frames)) {
+    try (Sender sender = new Sender(frames, /* mayRepeat= */ request.among().isPresent())) {
       if (!request.isEmpty()) {
         sendRecords(sender, request);
       }
@@ -144,12 +144,15 @@ final class DataExport {
   /** Sends the records of one request. */
   private final class Sender implements AutoCloseable {
     private final FrameStream frames;
+    private final boolean mayRepeat;
     private final LargeTransfers.Permit permit = largeExports.newPermit();
     private long sentCount;
     private long filteredOutCount;
 
-    Sender(FrameStream frames) {
+    /** {@code mayRepeat} is for nodes and backups, which merge records. Others need them sorted. */
+    Sender(FrameStream frames, boolean mayRepeat) {
       this.frames = frames;
+      this.mayRepeat = mayRepeat;
     }
 
     void sendRange(PositionRange range, boolean isVerifiedOnly) {
@@ -157,7 +160,8 @@ final class DataExport {
       if (resumeKey.isPresent()) {
         // No cursor is open during this wait, because a cursor holds large records, too.
         permit.acquire();
-        var _ = sendFrom(resumeKey, range, isVerifiedOnly);
+        // The new cursor has a later snapshot, whose rest alone may be half of an atomic update.
+        var _ = sendFrom(mayRepeat ? Optional.empty() : resumeKey, range, isVerifiedOnly);
       }
     }
 

@@ -26,6 +26,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -125,18 +126,46 @@ class BulkTransfersTest extends TransferFixture {
         exportAfterWaiting(new MissingShards(1, ShardSet.ALL)).getLast());
   }
 
+  @Test
+  void aNodeGetsAllOfAnUpdateThatWasStoredWhileTheExportWaited() throws InterruptedException {
+    MapKey map = new MapKey(Samples.NAMESPACE, Bytes.utf8("map"));
+    StoredRecord large =
+        StoredRecord.value(Bytes.wrap(new byte[1 << 20]), Samples.IN_AN_HOUR, Samples.VERSION);
+    source.apply(List.of(new Merge(map.field(Bytes.utf8("b")), large)));
+    StoredRecord small = StoredRecord.value(Bytes.empty(), Samples.IN_AN_HOUR, Samples.VERSION);
+    List<Merge> update =
+        List.of(
+            new Merge(map.field(Bytes.utf8("a")), small),
+            new Merge(map.field(Bytes.utf8("c")), small));
+
+    List<ReadDataMessage> sent =
+        exportAfterWaiting(
+            new ReadDataRequest(0, -1L, 1, Optional.of(ShardSet.ALL)), MissingShards.NONE, update);
+
+    for (Merge write : update) {
+      assertTrue(sent.contains(new ReadDataMessage.Item(DataItem.Frame.of(write.key(), small))));
+    }
+  }
+
   private List<ReadDataMessage> exportAfterWaiting(MissingShards lostMeanwhile)
+      throws InterruptedException {
+    return exportAfterWaiting(EVERYTHING, lostMeanwhile, List.of());
+  }
+
+  private List<ReadDataMessage> exportAfterWaiting(
+      ReadDataRequest request, MissingShards lostMeanwhile, List<Merge> storedMeanwhile)
       throws InterruptedException {
     AtomicReference<MissingShards> missing = new AtomicReference<>(MissingShards.NONE);
     LargeTransfers large = new LargeTransfers(1);
     DataExport export = new DataExport(source, missing::get, ShardDrops.NONE, large);
-    QueuedFrames stream = new QueuedFrames(List.of(DataTransferCodec.encodeRequest(EVERYTHING)));
+    QueuedFrames stream = new QueuedFrames(List.of(DataTransferCodec.encodeRequest(request)));
     Thread thread = new Thread(() -> export.serve(stream));
     try (LargeTransfers.Permit other = large.newPermit()) {
       other.acquire();
       thread.start();
       await().until(() -> thread.getState() == Thread.State.WAITING);
       missing.set(lostMeanwhile);
+      source.apply(storedMeanwhile);
     }
     thread.join();
     return stream.sent().stream().map(DataTransferCodec::decodeMessage).toList();
