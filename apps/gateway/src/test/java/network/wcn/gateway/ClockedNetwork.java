@@ -9,10 +9,13 @@ import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.TestNetwork;
 import network.wcn.client.ClientClocks;
 import network.wcn.client.Records;
 import network.wcn.clientapp.AppNetwork;
 import network.wcn.clientapp.ClientApp;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
@@ -20,11 +23,16 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.harness.Waiting;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
+import network.wcn.wire.storage.StorageCodec;
 
 /** Three real nodes and databases and a gateway in this process, which all use one given clock. */
 final class ClockedNetwork implements AutoCloseable {
@@ -72,6 +80,17 @@ final class ClockedNetwork implements AutoCloseable {
     Waiting.await()
         .until(
             () -> (long) sumOf("wcn_node_finalized_release") == (long) REPLICAS * release.number());
+  }
+
+  /** Sends a request to the first database, past its node. */
+  ReplicaReply askDatabase(ReplicaRequest request) throws InterruptedException {
+    StorageRequest message = ReplicaMessages.toWire(request, /* keyspaceVersion= */ 0);
+    RpcMethod method = StorageCodec.method(message.operation());
+    Bytes response =
+        servers
+            .database(0)
+            .callAndWait(method, StorageCodec.encodeRequest(message), TestNetwork.soon());
+    return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response));
   }
 
   double sumOf(String metric) {

@@ -9,11 +9,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.handler.PurgeList;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.LegacyHash;
 import network.wcn.gateway.store.Store;
@@ -26,8 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Extended
 class HeaderTtlsIT {
   @Test
-  void anIdleGatewaySwitchesAtItsFirstWriteAndALargeHashIsPurged(@TempDir Path directory)
-      throws IOException {
+  void anIdleGatewaySwitchesAtItsFirstWriteAndThePurgeListIsWorkedOff(@TempDir Path directory)
+      throws IOException, InterruptedException {
     try (ClockedNetwork network =
         new ClockedNetwork(directory, "rocksdb", WallClock.system(), NetworkReleases.NONE)) {
       RespClient redis = network.redis;
@@ -41,6 +51,7 @@ class HeaderTtlsIT {
       assertThat(redis.call("PERSIST cart")).isEqualTo(":1");
       assertThat(redis.call("HEXPIRETIME cart FIELDS 1 a")).isEqualTo("*[:4000000000]");
 
+      List<Bytes> stale = listMapsWithoutHeaders(network);
       // Most of the listed nodes do not run, so their shards would wait for a takeover.
       for (int key = 0; key < 10; key++) {
         assertThat(redis.call("HSET large" + key + " " + AtomicKeysTest.fields(1_030)))
@@ -48,6 +59,7 @@ class HeaderTtlsIT {
         assertThat(redis.call("DEL large" + key)).isEqualTo(":1");
       }
       await().until(() -> network.sumOf("wcn_node_purged_maps") > 0);
+      await().until(() -> !dueMaps(network).containsAll(stale));
     }
   }
 
@@ -76,5 +88,30 @@ class HeaderTtlsIT {
       assertThatThrownBy(() -> cart.write(List.of(Bytes.utf8("b")), overtakenWrite))
           .hasMessageStartingWith("UNKNOWN ");
     }
+  }
+
+  /** Stores the entries that outdated headers leave behind if they arrive late. */
+  private static List<Bytes> listMapsWithoutHeaders(ClockedNetwork network)
+      throws InterruptedException {
+    StoredRecord header =
+        new MapState(MapHeader.NONE, Optional.empty(), MapState.Purge.PENDING)
+            .toRecord(new RecordVersion(WallClock.system().unixMicros()));
+    for (int key = 0; key < 50; key++) {
+      MapKey map = new MapKey(Namespace.SHARED, Bytes.utf8("gone" + key));
+      for (var entry : PurgeList.entriesFor(MapHeader.keyOf(map), header).entrySet()) {
+        assertThat(
+                network
+                    .askDatabase(new ReplicaRequest.Repair(entry.getKey(), entry.getValue()))
+                    .isDone())
+            .isTrue();
+      }
+    }
+    return dueMaps(network);
+  }
+
+  private static List<Bytes> dueMaps(ClockedNetwork network) throws InterruptedException {
+    var request = PurgeList.dueAt(WallClock.system().unixSeconds(), Optional.empty());
+    return ((ReplicaMetadata.OfFields) network.askDatabase(request).metadata().orElseThrow())
+        .names();
   }
 }

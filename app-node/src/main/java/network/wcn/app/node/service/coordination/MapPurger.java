@@ -15,16 +15,17 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.PurgeList;
@@ -120,8 +121,8 @@ public final class MapPurger implements AutoCloseable {
         MapKey map = PurgeList.mapOf(name);
         ShardId shard = ShardId.of(map.key());
         if (!holds(slot.getAsInt(), shard)) {
-          unlist(map);
-        } else if (takesOver || isOurs(slot.getAsInt(), shard)) {
+          unlist(map, entryVersionOf(map));
+        } else if ((takesOver || isOurs(slot.getAsInt(), shard)) && !unlistIfOutdated(map)) {
           permits.acquire();
           var _ = purge(map).whenComplete((_, _) -> permits.release());
         }
@@ -159,28 +160,55 @@ public final class MapPurger implements AutoCloseable {
         });
   }
 
-  /** Removes the entry of a map whose shard has moved to other operators. */
-  private void unlist(MapKey map) throws InterruptedException {
-    RecordKey key = PurgeList.entryKey(map);
-    RequestTrailer.Read header =
-        new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, clock.unixSeconds());
-    if (ask(new ReplicaRequest.Read(new Operation.GetExp(key), Optional.of(header))).orElse(null)
-            instanceof ReplicaMetadata.OfRecord entry
-        && entry.header().isPresent()) {
+  /**
+   * Removes an entry for which the database has no header, and returns whether it was one. An
+   * outdated header leaves such an entry if it arrives after GC has removed the entry's tombstone.
+   */
+  private boolean unlistIfOutdated(MapKey map) throws InterruptedException {
+    // Read the entry first, so that the entry of a header that arrives meanwhile stays.
+    Optional<RecordVersion> entry = entryVersionOf(map);
+    var read = new ReplicaRequest.Read(new Operation.Get(MapHeader.keyOf(map)), Optional.empty());
+    boolean isOutdated =
+        call(read) instanceof StorageResponse.Succeeded(Answer.Found(var header), _)
+            && MapState.of(
+                    header.map(live ->
+                        StoredRecord.value(live.value(), live.expiration(), live.version())))
+                .hidesFieldsFrom()
+                .isEmpty();
+    if (isOutdated) {
+      unlist(map, entry);
+    }
+    return isOutdated;
+  }
+
+  private Optional<RecordVersion> entryVersionOf(MapKey map) throws InterruptedException {
+    var read =
+        new ReplicaRequest.Read(new Operation.Get(PurgeList.entryKey(map)), Optional.empty());
+    return call(read) instanceof StorageResponse.Succeeded(Answer.Found(var entry), _)
+        ? entry.map(LiveRecord::version)
+        : Optional.empty();
+  }
+
+  private void unlist(MapKey map, Optional<RecordVersion> entry) throws InterruptedException {
+    if (entry.isPresent()) {
       var _ =
-          ask(
+          call(
               new ReplicaRequest.Repair(
-                  key, StoredRecord.tombstone(entry.header().get().version())));
+                  PurgeList.entryKey(map), StoredRecord.tombstone(entry.get())));
     }
   }
 
   private Optional<ReplicaMetadata> ask(ReplicaRequest request) throws InterruptedException {
+    return new ReplicaReply.Answered(call(request)).metadata();
+  }
+
+  private StorageResponse call(ReplicaRequest request) throws InterruptedException {
     StorageRequest message = ReplicaMessages.toWire(request, /* keyspaceVersion= */ 0);
     RpcMethod method = StorageCodec.method(message.operation());
     Bytes response =
         database.callAndWait(
             method, StorageCodec.encodeRequest(message), Deadline.after(ticker, TIMEOUT));
-    return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response)).metadata();
+    return StorageCodec.decodeResponse(method, response);
   }
 
   @Override
