@@ -65,13 +65,18 @@ class ReleasedKeysIT {
     network = open(engine, directory, Duration.ofHours(2), "0.7.0");
   }
 
-  /** Starts a network whose clock begins {@code age} after that of the fixtures. */
   private static ClockedNetwork open(String engine, Path directory, Duration age, String finalized)
       throws IOException {
     unpack(FIXTURES.resolve(engine + ".zip"), directory);
     BackupManifest _ =
         new DatabaseBackupReader(List.of())
             .extract(directory.resolve("db2.dump"), directory.resolve("db2"));
+    return serve(engine, directory, age, finalized);
+  }
+
+  /** Starts a network whose clock begins {@code age} after that of the fixtures. */
+  static ClockedNetwork serve(String engine, Path directory, Duration age, String finalized)
+      throws IOException {
     for (String name : List.of("db0", "db1", "db2")) {
       adopt(new IdentityFile(directory.resolve(name)));
     }
@@ -87,7 +92,7 @@ class ReleasedKeysIT {
     file.write(((IdentityFile.Content.Intact) file.read()).identity());
   }
 
-  private static void unpack(Path zip, Path directory) throws IOException {
+  static void unpack(Path zip, Path directory) throws IOException {
     try (FileSystem packed = FileSystems.newFileSystem(zip)) {
       for (Path file : FileTree.filesOf(packed.getPath(""))) {
         Path copy = directory.resolve(file.toString());
