@@ -60,7 +60,9 @@ final class ReferenceFieldVote {
 
     Round(Optional<Bytes> cursor, int fields) {
       this.scan = new Operation.HScan(read.mapKey(), fields, cursor);
-      this.pages = new ReferencePages(cursor, MajorityQuorum.majorityOf(replicas.size()));
+      this.pages =
+          new ReferencePages(
+              cursor, MajorityQuorum.majorityOf(replicas.size()), read instanceof Operation.HScan);
     }
 
     boolean hasProgressed() {
@@ -124,7 +126,9 @@ final class ReferenceFieldVote {
     } else if (isLastReply && ++roundsWithoutProgress < MAX_ROUNDS_WITHOUT_PROGRESS) {
       beginNextRound(round.scan.count());
     } else if (isLastReply) {
-      refuse(Refusal.network("too few replicas answered to tell whether a field was deleted"));
+      refuse(
+          Refusal.network(
+              "too few replicas answered to tell whether a field was deleted or replaced"));
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -27,19 +28,22 @@ import network.wcn.domain.record.FieldOrder;
  * v - - - ?   absent
  * v v - - ?   undecided: E knows whether it was written or deleted last
  * v v w w ?   w, once no further page can come
+ * v v w ? ?   undecided: w may be a stale value with the version of a TTL change
  * </pre>
  */
 final class ReferencePages {
   private final int majority;
+  private final boolean needsValues;
   private final List<MapPage> pages = new ArrayList<>();
   private final NavigableMap<Bytes, List<LiveRecord>> undecided =
       new TreeMap<>(FieldOrder.INSTANCE);
   private Optional<Bytes> decidedUntil;
 
-  /** Prepares for pages that begin after {@code cursor}. */
-  ReferencePages(Optional<Bytes> cursor, int majority) {
+  /** Prepares for pages that begin after {@code cursor}. A count needs no values. */
+  ReferencePages(Optional<Bytes> cursor, int majority, boolean needsValues) {
     this.decidedUntil = cursor;
     this.majority = majority;
+    this.needsValues = needsValues;
   }
 
   /**
@@ -80,7 +84,7 @@ final class ReferencePages {
     List<MapEntry> live = new ArrayList<>();
     while (!undecided.isEmpty()) {
       Map.Entry<Bytes, List<LiveRecord>> next = undecided.firstEntry();
-      Optional<LiveRecord> record = recordOfMajority(next.getValue(), isLastPage);
+      Optional<LiveRecord> record = recordOfMajority(next.getKey(), next.getValue(), isLastPage);
       if (record.isPresent()) {
         live.add(new MapEntry(next.getKey(), record.get()));
       } else if (pagesCovering(next.getKey()) - next.getValue().size() < majority) {
@@ -92,18 +96,37 @@ final class ReferencePages {
     return live;
   }
 
-  private Optional<LiveRecord> recordOfMajority(List<LiveRecord> copies, boolean isLastPage) {
+  private Optional<LiveRecord> recordOfMajority(
+      Bytes field, List<LiveRecord> copies, boolean isLastPage) {
     for (LiveRecord record : copies) {
       if (Collections.frequency(copies, record) >= majority) {
         return Optional.of(record);
       }
     }
-    return copies.size() >= majority && isLastPage
-        ? copies.stream()
-            .max(
-                Comparator.comparing(LiveRecord::version)
-                    .thenComparingLong(record -> holdersOf(record.value(), copies)))
-        : Optional.empty();
+    if (copies.size() < majority || !isLastPage) {
+      return Optional.empty();
+    }
+    Predicate<LiveRecord> hasMajority = record -> holdersOf(record.value(), copies) >= majority;
+    LiveRecord best =
+        Collections.max(
+            copies,
+            Comparator.comparing(hasMajority::test)
+                .thenComparing(LiveRecord::version)
+                .thenComparingLong(record -> holdersOf(record.value(), copies)));
+    return needsValues && mayBeOutvoted(best, field, copies) ? Optional.empty() : Optional.of(best);
+  }
+
+  /**
+   * Returns whether the missing pages may give a rival the majority, as in {@link
+   * ReferenceValueVote}.
+   */
+  private boolean mayBeOutvoted(LiveRecord best, Bytes field, List<LiveRecord> copies) {
+    boolean isAlone = holdersOf(best.value(), copies) == 1;
+    int replies = pagesCovering(field);
+    return copies.stream()
+        .filter(rival -> !rival.value().equals(best.value()))
+        .filter(rival -> isAlone || rival.version().equals(best.version()))
+        .anyMatch(rival -> replies - holdersOf(rival.value(), copies) < majority);
   }
 
   private static long holdersOf(Bytes value, List<LiveRecord> copies) {

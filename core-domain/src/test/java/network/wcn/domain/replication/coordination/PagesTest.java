@@ -66,8 +66,8 @@ class PagesTest {
 
   @Test
   void ofValuesOfOneVersionTheMostFrequentWinsOnceAllPagesHaveCome() {
-    ReferencePages pages = new ReferencePages(Optional.empty(), 3);
-    Stream.of("x", "y", "y")
+    ReferencePages pages = new ReferencePages(Optional.empty(), 3, /* needsValues= */ true);
+    Stream.of("x", "y", "y", "z", "w")
         .forEach(text -> pages.add(new MapPage(List.of(entry("a", text)), false)));
 
     assertEquals(List.of(), pages.takeDecided(false));
@@ -76,7 +76,7 @@ class PagesTest {
 
   @Test
   void furtherPagesHelpOnlyIfOneEndedBeforeTheUndecidedField() {
-    ReferencePages pages = new ReferencePages(Optional.empty(), 2);
+    ReferencePages pages = new ReferencePages(Optional.empty(), 2, /* needsValues= */ true);
     pages.add(page(false, "a", "b"));
     assertFalse(pages.needsNextPages());
 

@@ -259,4 +259,42 @@ class ReferenceFieldVoteTest {
 
     assertEquals(ReferenceFieldVote.MAX_COUNTED_FIELDS + 3, count());
   }
+
+  @Test
+  void aStaleValueWithTheLatestTtlChangeLosesToAMajorityWhoseTtlsDiffer() {
+    group.store(field("a"), value("stale", 3), 0);
+    group.store(field("a"), value("v", 2), 1, 2);
+    group.store(field("a"), VALUE, 3, 4);
+
+    assertEquals(List.of(entry("a", value("v", 2))), page(9).entries());
+  }
+
+  @Test
+  void aPageEndsBeforeALoneValueThatMayOweItsVersionToATtlChange() {
+    group.store(field("a"), VALUE, ALL);
+    group.store(field("b"), VALUE, ALL);
+    group.store(field("b"), value("stale", 2), 0);
+    group.kill(3, 4);
+
+    assertEquals(new MapPage(List.of(entry("a", VALUE)), true), page(9));
+  }
+
+  @Test
+  void aPageEndsBeforeTwoValuesWithOneVersionWhileTheDecidingReplicaIsDown() {
+    group.store(field("a"), VALUE, ALL);
+    group.store(field("b"), value("stale", 1), 0, 1);
+    group.store(field("b"), VALUE, 2, 3, 4);
+    group.kill(4);
+
+    assertEquals(new MapPage(List.of(entry("a", VALUE)), true), page(9));
+  }
+
+  @Test
+  void aFieldIsCountedAlthoughItsValueIsUndecided() {
+    group.store(field("a"), VALUE, ALL);
+    group.store(field("a"), value("new", 2), 0);
+    group.kill(3, 4);
+
+    assertEquals(1, count());
+  }
 }
