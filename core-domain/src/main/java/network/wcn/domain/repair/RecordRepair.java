@@ -67,7 +67,7 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
       return Need.NOTHING;
     }
-    if (own.isPresent() && isDisputed(key, own.get(), merged)) {
+    if (isDisputed(key, own, merged)) {
       return Need.VOTE;
     }
     boolean mayBeDeleted =
@@ -75,14 +75,15 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
   }
 
-  private boolean isDisputed(RecordKey key, StoredRecord own, StoredRecord merged) {
+  private boolean isDisputed(RecordKey key, Optional<StoredRecord> own, StoredRecord merged) {
     boolean isOfClient =
         key.namespace().equals(Namespace.SHARED)
             || !key.namespace().operator().equals(OperatorId.ZERO);
     return isOfClient
         && !key.namespace().isVerified()
         && !merged.header().expiration().isPast(nowUnixSeconds)
-        && ReferenceRecords.areDisputed(own, merged, hasOrigin);
+        && own.map(record -> ReferenceRecords.areDisputed(record, merged, hasOrigin))
+            .orElse(hasOrigin && merged.isLive(nowUnixSeconds));
   }
 
   /** Compares two copies, ignoring expired payloads, which replicas drop at different times. */

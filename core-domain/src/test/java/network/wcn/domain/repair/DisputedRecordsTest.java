@@ -74,4 +74,17 @@ class DisputedRecordsTest {
                 .needOf(ThreeReplicas.key(1), Optional.of(own), stale, now))
         .isEqualTo(RecordRepair.Need.VOTE);
   }
+
+  @Test
+  void aRenewedValueDoesNotSpreadToReplicasThatHavePurgedItsTombstone() {
+    RecordKey key = ThreeReplicas.key(1);
+    replicas.c.records.put(key, replicas.value());
+    replicas.c.origin = ReferenceOrigin.of(ShardSet.ALL, replicas.now);
+    replicas.c.gc.noteOrigin(replicas.c.origin, replicas.now);
+
+    replicas.settle();
+
+    assertThat(replicas.a.records).doesNotContainKey(key);
+    assertThat(replicas.b.records).doesNotContainKey(key);
+  }
 }

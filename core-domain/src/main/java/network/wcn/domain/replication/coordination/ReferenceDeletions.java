@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -38,16 +39,18 @@ final class ReferenceDeletions {
    */
   static Optional<Resolution> resolve(
       StoredRecord value, Map<Integer, ReplicaState> replies, Quorum quorum) {
-    if (isDeletionUndecided(quorum.primary(), replies)) {
+    boolean mayBeOld = isLoneCopyOfReference(value, replies);
+    Predicate<ReplicaState> mayHideDeletion =
+        state -> state.record().isEmpty() && (mayBeOld || !state.exact());
+    if (isDeletionUndecided(quorum.primary(), replies, mayHideDeletion)) {
       return Optional.empty();
     }
     Optional<Resolution> present = Optional.of(new Resolution(Optional.of(value)));
     MajorityQuorum newSet = quorum.majorities().getLast();
     boolean isAbsentInOldSet =
-        count(quorum.primary(), replies, ReferenceDeletions::mayHideDeletion)
-            >= quorum.primary().required();
+        count(quorum.primary(), replies, mayHideDeletion) >= quorum.primary().required();
     if (!isAbsentInOldSet) {
-      return isDeletionUndecided(newSet, replies) ? Optional.empty() : present;
+      return isDeletionUndecided(newSet, replies, mayHideDeletion) ? Optional.empty() : present;
     }
     if (count(newSet, replies, state -> hasPayload(state, value)) >= newSet.required()) {
       return present;
@@ -61,8 +64,10 @@ final class ReferenceDeletions {
    * Returns whether the outstanding replies will decide if a majority may have deleted the value.
    */
   private static boolean isDeletionUndecided(
-      MajorityQuorum set, Map<Integer, ReplicaState> replies) {
-    int uncertain = count(set, replies, ReferenceDeletions::mayHideDeletion);
+      MajorityQuorum set,
+      Map<Integer, ReplicaState> replies,
+      Predicate<ReplicaState> mayHideDeletion) {
+    int uncertain = count(set, replies, mayHideDeletion);
     int outstanding = set.replicas().size() - count(set, replies, /* matches= */ unused -> true);
     return uncertain > 0 && uncertain < set.required() && uncertain + outstanding >= set.required();
   }
@@ -78,8 +83,12 @@ final class ReferenceDeletions {
     return count;
   }
 
-  private static boolean mayHideDeletion(ReplicaState state) {
-    return !state.exact() && state.record().isEmpty();
+  /** Such a copy may owe its version to a TTL change, long after GC has purged its tombstones. */
+  private static boolean isLoneCopyOfReference(
+      StoredRecord value, Map<Integer, ReplicaState> replies) {
+    List<ReplicaState> holders =
+        replies.values().stream().filter(state -> hasPayload(state, value)).toList();
+    return holders.size() == 1 && holders.getFirst().mayBeOfReference();
   }
 
   private static boolean hasPayload(ReplicaState state, StoredRecord value) {

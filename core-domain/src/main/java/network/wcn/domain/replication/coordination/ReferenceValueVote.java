@@ -12,7 +12,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replication.paxos.DecisionLog;
@@ -30,6 +29,9 @@ import network.wcn.domain.replication.quorum.Quorum;
  * ReferenceRecords}).
  */
 final class ReferenceValueVote {
+  /** A compare-and-set backdates its version, and can be committed as long as its log lives. */
+  private static final long MAX_IN_FLIGHT_SECONDS = 2 * DecisionLog.LIFETIME_SECONDS;
+
   private ReferenceValueVote() {}
 
   /**
@@ -59,9 +61,7 @@ final class ReferenceValueVote {
     if (isAlone && !quorum.isReachedBy(lacking)) {
       return Optional.empty(); // The value may have been acknowledged.
     }
-    // A compare-and-set backdates its version, and can be committed as long as its log lives.
-    long inFlightSeconds = isAlone ? 2 * DecisionLog.LIFETIME_SECONDS : Retention.LEEWAY_SECONDS;
-    return vote(replies, renewed, rivals, quorum, nowUnixSeconds - inFlightSeconds);
+    return vote(replies, renewed, rivals, quorum, nowUnixSeconds - MAX_IN_FLIGHT_SECONDS);
   }
 
   private static boolean isSuspect(
@@ -117,7 +117,7 @@ final class ReferenceValueVote {
       Map<Integer, ReplicaState> replies) {
     Optional<ReplicaState> latest =
         withGreatestVersion(replies).stream()
-            .filter(state -> state.exact() && headerOf(state).kind() != PayloadKind.NONE)
+            .filter(ReplicaState::exact)
             .max(Comparator.comparing(state -> headerOf(state).payloadVersion()));
     if (latest.isEmpty()) {
       return replies;

@@ -314,4 +314,36 @@ class CompareAndSetCoordinationTest {
     assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));
     assertEquals(5, holders("by 1"));
   }
+
+  @Test
+  void aReadDoesNotUndoACommitThatHasReachedOnlyASwitchedReplica() {
+    RecordVersion renewed = new RecordVersion(MICROS - 1_000_000);
+    StoredRecord previous =
+        StoredRecord.value(
+            Bytes.utf8("previous"), Expiration.NEVER, new RecordVersion(MICROS - 600_000_000));
+    replicas.store(
+        LOCK,
+        previous.merge(StoredRecord.bareExpiration(Expiration.NEVER, renewed)),
+        0,
+        1,
+        2,
+        3,
+        4);
+    replicas.switchedToday.add(0);
+    Operation replace =
+        new Operation.Conditional(
+            new Operation.Set(
+                LOCK, Bytes.utf8("next"), Expiration.NEVER, new RecordVersion(MICROS)),
+            new Condition(renewed, Optional.empty()),
+            1);
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair && ask.replica() > 0;
+    assertTrue(replicas.refusalOf(replace).hasUnknownOutcome());
+    replicas.stop();
+
+    Answer _ = replicas.answerOf(new Operation.Get(LOCK));
+
+    assertEquals(Outcome.APPLIED, ((Answer.Decided) replicas.answerOf(replace)).outcome());
+    Answer.Found found = (Answer.Found) replicas.answerOf(new Operation.Get(LOCK));
+    assertEquals("next", found.record().orElseThrow().value().toUtf8());
+  }
 }

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replicas 0 and 1 have missed a write, and then get a new expiration for their old value. */
 class ReferenceValueVoteTest {
+  private static final long HOUR_MICROS = 3_600_000_000L;
   private static final StoredRecord NEW_EXPIRATION =
       StoredRecord.bareExpiration(new Expiration(NOW + 2_000), version(3));
 
@@ -81,8 +82,8 @@ class ReferenceValueVoteTest {
 
   @Test
   void aStaleValueThatWasCopiedFromTheReferenceIsOutvotedAndReplacedAfterAnotherTtlChange() {
-    group.store(single(), value("acknowledged", -7_200_000_000L), 1, 2, 3, 4);
-    group.store(single(), value("stale", -3_600_000_000L), 0);
+    group.store(single(), value("acknowledged", -4 * HOUR_MICROS), 1, 2, 3, 4);
+    group.store(single(), value("stale", -3 * HOUR_MICROS), 0);
     group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
     group.justImported(0);
 
@@ -94,20 +95,14 @@ class ReferenceValueVoteTest {
 
   @Test
   void aTombstoneThatAnEarlierReleaseMadeOfATtlChangeIsOutvotedAndReplaced() {
-    RecordVersion anHourAgo = version(-3_600_000_000L);
+    RecordVersion hoursAgo = version(-3 * HOUR_MICROS);
     Expiration expiration = NEW_EXPIRATION.header().expiration();
     group.store(
-        single(),
-        StoredRecord.value(Bytes.utf8("acknowledged"), expiration, anHourAgo),
-        1,
-        2,
-        3,
-        4);
+        single(), StoredRecord.value(Bytes.utf8("acknowledged"), expiration, hoursAgo), 1, 2, 3, 4);
     group.store(
         single(),
         new StoredRecord(
-            new RecordHeader(PayloadKind.TOMBSTONE, anHourAgo, expiration, anHourAgo),
-            Bytes.empty()),
+            new RecordHeader(PayloadKind.TOMBSTONE, hoursAgo, expiration, hoursAgo), Bytes.empty()),
         0);
     group.makePlain(1, 2, 3, 4);
 
@@ -131,11 +126,11 @@ class ReferenceValueVoteTest {
 
   @Test
   void replicasThatHaveOnlyATtlChangeDeleteNoValue() {
-    long anHourAgo = -3_600_000_000L;
-    group.store(single(), ReplicaGroup.expired(Bytes.utf8("acknowledged"), anHourAgo), 0, 1, 2);
+    long hoursAgo = -3 * HOUR_MICROS;
+    group.store(single(), ReplicaGroup.expired(Bytes.utf8("acknowledged"), hoursAgo), 0, 1, 2);
     group.store(
         single(),
-        StoredRecord.bareExpiration(new Expiration(NOW + 1_000), version(anHourAgo + 1)),
+        StoredRecord.bareExpiration(new Expiration(NOW + 1_000), version(hoursAgo + 1)),
         0,
         1,
         3,
@@ -271,7 +266,7 @@ class ReferenceValueVoteTest {
   @Test
   void aBackdatedCommitInFlightIsNotUndone() {
     StoredRecord chosen = value("acknowledged", -300_000_000);
-    group.store(single(), value("previous", -7_200_000_000L), 0, 1, 2, 3, 4);
+    group.store(single(), value("previous", -4 * HOUR_MICROS), 0, 1, 2, 3, 4);
     group.store(single(), chosen, 0);
     group.makePlain(0);
 
@@ -286,13 +281,13 @@ class ReferenceValueVoteTest {
   void whatAnEarlierReleaseHasCopiedIsOutvotedAfterTheReferenceHasLeft(
       PayloadKind kind, boolean isPage) {
     RecordKey field = ReplicaGroup.field("f");
-    RecordVersion anHourAgo = version(-3_600_000_000L);
+    RecordVersion hoursAgo = version(-3 * HOUR_MICROS);
     Expiration expiration = NEW_EXPIRATION.header().expiration();
-    group.store(field, value("acknowledged", -7_200_000_000L), 1, 2, 3, 4);
-    group.store(field, StoredRecord.bareExpiration(expiration, anHourAgo), 1, 2, 3, 4);
+    group.store(field, value("acknowledged", -4 * HOUR_MICROS), 1, 2, 3, 4);
+    group.store(field, StoredRecord.bareExpiration(expiration, hoursAgo), 1, 2, 3, 4);
     group.store(
         field,
-        new StoredRecord(new RecordHeader(kind, anHourAgo, expiration, anHourAgo), Bytes.empty()),
+        new StoredRecord(new RecordHeader(kind, hoursAgo, expiration, hoursAgo), Bytes.empty()),
         0);
 
     group.beginWithThree(
@@ -304,5 +299,28 @@ class ReferenceValueVoteTest {
     assertThat(IntStream.range(0, 5))
         .map(replica -> group.replica(replica).read(field).orElseThrow().payload().toUtf8())
         .containsOnly("acknowledged");
+  }
+
+  @Test
+  void aDeletedValueIsOutvotedByReplicasThatHaveOnlyALaterTtlChange() {
+    group.store(single(), value("stale", 2), 0);
+    group.store(single(), NEW_EXPIRATION, 1, 2, 3, 4);
+    group.makePlain(0);
+
+    get();
+
+    assertEquals(new Answer.Found(Optional.empty()), group.answer());
+  }
+
+  @Test
+  void aTtlChangeDoesNotReviveAValueWhoseTombstonesArePurged() {
+    group.store(single(), ReplicaGroup.twoDaysOld("stale"), 0);
+    group.store(single(), NEW_EXPIRATION, 0, 3, 4);
+    group.makePlain(0, 3, 4);
+
+    get();
+
+    assertEquals(new Answer.Found(Optional.empty()), group.answer());
+    assertThat(group.replica(1).single).isEmpty();
   }
 }

@@ -11,7 +11,7 @@ final class MixedBugs {
       List.of(
           bug(
               "aJoinerThatCopiedFromTheReferenceClaimsToKnowAllDeletes",
-              59,
+              144,
               "ReferenceOrigin",
               "change.kind() == ShardChange.Kind.FROM_REFERENCE",
               "false"),
@@ -44,7 +44,7 @@ final class MixedBugs {
                   "fullRepairSpreadsAStaleValueOfTheReference",
                   20,
                   "RecordRepair",
-                  "isDisputed(key, own.get(), merged)",
+                  "isDisputed(key, own, merged)",
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(

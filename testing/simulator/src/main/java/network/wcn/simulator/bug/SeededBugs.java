@@ -486,8 +486,8 @@ public final class SeededBugs {
                   "deletionsByTheReferenceAreOverlooked",
                   109,
                   "ReferenceDeletions",
-                  "return !state.exact() && state.record().isEmpty();",
-                  "return false;")
+                  "(mayBeOld || !state.exact())",
+                  "false")
               .in(MANY_RECORDS),
           bug(
               "mapsAreNotRepairedBehindAnAnswer",
