@@ -3,6 +3,7 @@ package network.wcn.domain.verified;
 import java.util.Optional;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -27,9 +28,18 @@ public record SignatureCheck(Signatures signatures) {
   public static final Refusal NOT_SIGNED =
       Refusal.invalid("a record of a verified namespace needs its owner's signature");
 
+  /**
+   * Returns whether {@code key} is in a verified namespace, or is the header of a map in one. Such
+   * a header could delete the map's fields. Nobody can sign it, so it is never stored.
+   */
+  public static boolean appliesTo(RecordKey key) {
+    return key.namespace().isVerified()
+        || MapHeader.mapOf(key).filter(map -> map.namespace().isVerified()).isPresent();
+  }
+
   /** Returns whether a database may merge {@code record}; in other namespaces it always may. */
   public boolean mayStore(RecordKey key, StoredRecord record) {
-    return !key.namespace().isVerified()
+    return !appliesTo(key)
         || SignedRecord.verify(key, record.header().version(), record.payload(), signatures)
             .flatMap(signed -> signed.toWrite().incoming())
             .equals(Optional.of(record));

@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -68,6 +71,16 @@ class SignatureCheckTest {
     assertFalse(CHECK.mayStore(field("ab", "d"), SIGNED));
     assertFalse(CHECK.mayStore(field("a", "bc"), SIGNED));
     assertFalse(CHECK.mayStore(field("ab", ""), ofSingle));
+  }
+
+  @Test
+  void aVerifiedMapGetsNoHeader() {
+    StoredRecord cleared =
+        new MapHeader(/* isSet= */ false, Expiration.NEVER, LATER, Optional.empty())
+            .toRecord(LATER);
+
+    assertFalse(CHECK.mayStore(MapHeader.keyOf(new MapKey(OWNER.namespace(), KEY.key())), cleared));
+    assertTrue(CHECK.mayStore(MapHeader.keyOf(new MapKey(Namespace.SHARED, KEY.key())), cleared));
   }
 
   @Test

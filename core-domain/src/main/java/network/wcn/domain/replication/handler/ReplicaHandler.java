@@ -115,12 +115,14 @@ public record ReplicaHandler(
   }
 
   /**
-   * Refuses any atomic update in a verified namespace, because its writes carry no signatures.
-   * Otherwise checks the ballot.
+   * Refuses any atomic update in a verified namespace, because its writes carry no signatures, and
+   * in the namespace of headers, where it could write a verified map's. Otherwise checks the
+   * ballot.
    */
   private static Optional<Refusal> checkUpdate(
       KeySelection selection, RecordVersion ballot, long nowUnixSeconds) {
-    return selection.key().namespace().isVerified()
+    Namespace namespace = selection.key().namespace();
+    return namespace.isVerified() || namespace.equals(Namespace.OF_MAP_HEADERS)
         ? Optional.of(SignatureCheck.NOT_SIGNED)
         : RequestLimits.OF_REPLICATION.check(
             new Operation.Del(selection.single(), ballot), nowUnixSeconds);
@@ -139,7 +141,7 @@ public record ReplicaHandler(
   }
 
   private static ReplicaStep merge(ReplicaRequest request, RecordKey key, StoredRecord record) {
-    return key.namespace().isVerified()
+    return SignatureCheck.appliesTo(key)
         ? new ReplicaStep.CheckSignature(request, key, record)
         : new ReplicaStep.Commit(request, key, record);
   }

@@ -17,6 +17,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.verified.SignatureCheck;
 
 /**
  * A compare-and-set at a record's only replica: prepare, accept and commit in one batch, with the
@@ -62,7 +63,7 @@ public record LocalDecision(
     if (log.isEmpty()
         || key.sizeBytes() > MAX_KEY_BYTES
         || !database.isComplete(key)
-        || key.namespace().isVerified()
+        || SignatureCheck.appliesTo(key)
         || !LogStatus.areSettled(List.of(Acceptor.statusOfKeyLog(key, stored, nowUnixSeconds)))
         || RequestLimits.OF_REPLICATION
             .check(request.write(), clockUnixMillis / 1_000)

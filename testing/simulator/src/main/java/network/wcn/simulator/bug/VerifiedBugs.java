@@ -17,12 +17,7 @@ final class VerifiedBugs {
               "NamespaceOwner",
               "replicaRecord.value(), signatures)",
               "replicaRecord.value(), (_, _, _) -> true)"),
-          bug(
-              "databasesCheckNoSignature",
-              0,
-              "SignatureCheck",
-              "!key.namespace().isVerified()",
-              "true"),
+          bug("databasesCheckNoSignature", 0, "SignatureCheck", "!appliesTo(key)", "true"),
           bug(
               "anyKeyMaySign",
               0,
