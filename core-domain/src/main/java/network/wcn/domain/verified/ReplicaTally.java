@@ -28,7 +28,7 @@ import network.wcn.domain.replication.quorum.Quorum;
  */
 final class ReplicaTally {
   /** Four of five. Any two such quorums share three replicas, of which at most one is Byzantine. */
-  private static final int QUORUM = 4;
+  static final int QUORUM = 4;
 
   private static final int MAX_REASON_LENGTH = 120;
 

@@ -35,6 +35,9 @@ import network.wcn.domain.replication.coordination.CoordinatorEffect;
  * @see "docs/internals/threats.md#why-verified-namespaces-are-correct"
  */
 public final class VerifiedCoordination {
+  /** How many replicas of each set must hold a record. */
+  public static final int QUORUM = ReplicaTally.QUORUM;
+
   /** How long a write-back waits for the last replica, whose reply often makes it unnecessary. */
   private static final Duration WRITE_BACK_DELAY = Duration.ofMillis(50);
 

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.oracle.settings.AuditSettings;
@@ -66,9 +67,7 @@ class AuditorIT {
           SETTINGS,
           WallClock.system(),
           Ticker.system(),
-          _ -> {
-            throw new AssertionError("audits are hidden before the release is finalized");
-          },
+          () -> false,
           Metrics.none());
 
   @BeforeAll
@@ -121,8 +120,7 @@ class AuditorIT {
   }
 
   @Test
-  void anOperatorIsDownIfNoForwarderBringsItsAuditsAndNotIfOneRefuses()
-      throws InterruptedException {
+  void anAuditThatForwardersDoNotBringCostsNothing() throws InterruptedException {
     Optional<StorageResponse> refusal = Optional.of(StorageResponse.of(Refusal.internal("no")));
     PeerId liar = LocalNetwork.nodeKey(2).peerId();
     forwarded.answer(forwarder -> refusal.filter(_ -> forwarder.equals(liar)));
@@ -131,10 +129,15 @@ class AuditorIT {
     }
     assertThat(round().latencyMicros()).containsKey(TestNetwork.operator(FORWARDED));
 
-    forwarded.answer(_ -> refusal);
-    while (round().latencyMicros().containsKey(TestNetwork.operator(FORWARDED))) {
-      assertThat(ofForwarded().failed()).isZero();
+    AtomicBoolean wasAsked = new AtomicBoolean();
+    forwarded.answer(_ -> {
+      wasAsked.set(true);
+      return refusal;
+    });
+    while (!wasAsked.get()) {
+      assertThat(round().latencyMicros()).containsKey(TestNetwork.operator(FORWARDED));
     }
+    assertThat(ofForwarded().failed()).isZero();
   }
 
   private AuditTally ofForwarded() {

@@ -5,44 +5,55 @@ import static network.wcn.app.oracle.service.ForwardedAudits.proxy;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.function.Function;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.RecordHeader;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.CallHandler;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
-import network.wcn.port.time.WallClock;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
 
-/**
- * Modifies a real node so that it shows other nodes only the records that it has chosen to keep. It
- * always keeps the namespaces for which the oracle has called it, also as a forwarder.
- */
+/** Modifies a real node so that a test sees, and may answer, the operations for its database. */
 final class CheatingNode {
-  private final Predicate<RecordKey> keeps;
-  private final boolean inventsDeletes;
-  private final Set<Namespace> recognized = ConcurrentHashMap.newKeySet();
+  private final Function<Operation, Optional<StorageResponse>> answers;
 
-  CheatingNode(Predicate<RecordKey> keeps, boolean inventsDeletes) {
-    this.keeps = keeps;
-    this.inventsDeletes = inventsDeletes;
+  /**
+   * @param answers returns empty to let the real node serve the operation
+   */
+  CheatingNode(Function<Operation, Optional<StorageResponse>> answers) {
+    this.answers = answers;
+  }
+
+  /**
+   * Acknowledges the verified writes of one shard in {@code n} without storing them, and answers
+   * their reads with {@code excuse}.
+   */
+  static CheatingNode droppingVerified(int n, StorageResponse excuse) {
+    return new CheatingNode(operation ->
+        operation.namespace().isVerified() && ShardId.of(operation.key()).index() % n == 0
+            ? Optional.of(operation instanceof Operation.Set ? SignatureCheck.STORED : excuse)
+            : Optional.empty());
+  }
+
+  /** Returns the answer of a database that holds {@code tombstone} or nothing. */
+  static StorageResponse missing(Optional<StoredRecord> tombstone) {
+    return new StorageResponse.Succeeded(
+        new Answer.Found(Optional.empty()),
+        Optional.of(
+            new ReplicaMetadata.OfRecord(tombstone.map(StoredRecord::header), Optional.empty())));
   }
 
   RpcTransport around(RpcTransport real) {
@@ -82,28 +93,17 @@ final class CheatingNode {
 
   private boolean intercepts(Api api, InboundCall inbound) {
     RpcMethod method = inbound.method();
-    if (api == Api.DIRECT && !method.equals(DirectMethod.HELLO)) {
-      recognized.add(
-          DirectCodec.decodeRequest(method, inbound.request()).request().operation().namespace());
-    }
-    if (api != Api.REPLICA
-        || !List.of(StorageMethod.GET, StorageMethod.HGET).contains(method)
-        || !(StorageCodec.decodeRequest(method, inbound.request()).operation()
-            instanceof Operation.Get(RecordKey key))
-        || recognized.contains(key.namespace())
-        || keeps.test(key)) {
+    if (!List.of(Api.DIRECT, Api.REPLICA).contains(api)
+        || !List.of(StorageMethod.GET, StorageMethod.HGET, StorageMethod.SET, StorageMethod.HSET)
+            .contains(method)) {
       return false;
     }
-    Optional<RecordHeader> header =
-        new Operation.Del(key, new RecordVersion(WallClock.system().unixMicros()))
-            .incoming()
-            .map(StoredRecord::header)
-            .filter(_ -> inventsDeletes);
-    inbound.answer(
-        StorageCodec.encodeResponse(
-            new StorageResponse.Succeeded(
-                new Answer.Found(Optional.empty()),
-                Optional.of(new ReplicaMetadata.OfRecord(header, Optional.empty())))));
-    return true;
+    StorageRequest request =
+        api == Api.DIRECT
+            ? DirectCodec.decodeRequest(method, inbound.request()).request()
+            : StorageCodec.decodeRequest(method, inbound.request());
+    Optional<StorageResponse> answer = answers.apply(request.operation());
+    answer.map(StorageCodec::encodeResponse).ifPresent(inbound::answer);
+    return answer.isPresent();
   }
 }

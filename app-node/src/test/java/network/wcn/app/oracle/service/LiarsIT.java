@@ -190,7 +190,7 @@ class LiarsIT {
                 settings,
                 WallClock.system(),
                 Ticker.system(),
-                _ -> {},
+                () -> false,
                 Metrics.none())) {
       for (int round = 0; !audits.keySet().containsAll(honest); round++) {
         OperatorEntry changed = entry(0, network.view().nodes(0), round % 2);

@@ -14,6 +14,7 @@ import network.wcn.harness.Extended;
 import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class ReleaseCommandTest {
     return ReleaseSettings.in(network.view().settings());
   }
 
+  @Tag("finalize-release")
   @Test
   void aReleaseIsFinalizedOnlyOnceEveryOperatorRunsIt() {
     String laggard =
@@ -85,6 +87,7 @@ class ReleaseCommandTest {
     assertRefused("admin migration start --add 5 --yes", "every server needs " + CURRENT);
   }
 
+  @Tag("require-release")
   @Test
   void anAnnouncementIsShownAndCanBeWithdrawn() {
     assertDone("admin release require 9.1 --by 2099-03-01 --yes");

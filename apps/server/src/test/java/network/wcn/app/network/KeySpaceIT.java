@@ -14,6 +14,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.GatewayLeftovers;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KeySpaceIT {
   private static final Duration TTL = Duration.ofHours(1);
 
+  @Tag("key-spaces")
   @Test
   void aConnectedClientMovesToTheKeySpaceAndTheParentRefusesItsNamespace(
       @TempDir Path net, @TempDir Path europe) throws Exception {

@@ -19,9 +19,12 @@ import network.wcn.domain.replication.StorageResponse;
 /**
  * A spot check: a record that an operator has acknowledged, and that the oracle reads back later.
  *
- * <p>Any node may overwrite or delete any record whose key it knows. So a missing record is proof
- * against its operator only if no one else could have removed it. Each failure therefore names its
- * <i>suspects</i>, the other operators that could have caused it:
+ * <p>Only the oracle can change a record of its verified namespace, so there only the written value
+ * passes, and a failure has no suspects.
+ *
+ * <p>Elsewhere any node may overwrite or delete any record whose key it knows. So a missing record
+ * is proof against its operator only if no one else could have removed it. Each failure therefore
+ * names its <i>suspects</i>, the other operators that could have caused it:
  *
  * <ul>
  *   <li>An operator that forwarded the write or the read is always a suspect.
@@ -100,7 +103,7 @@ public record Audit(
   /**
    * Returns the audit updated for {@code view}, or empty if its window has passed or the operator
    * may have dropped the shard. A migration reveals the record to the shard's new replicas, so they
-   * are added to {@code otherReplicas}.
+   * are added to {@code otherReplicas} unless the record is signed.
    *
    * @param slot the slot of the audited operator
    */
@@ -118,12 +121,54 @@ public record Audit(
     if (view.migration().isPresent()) {
       view.migratingReplicas(shard).stream()
           .flatMap(next -> next.slots().stream())
-          .filter(other -> !holders.contains(other))
+          .filter(other -> !isSigned() && !holders.contains(other))
           .forEach(others::add);
     } else if (latest != migrationId) {
       return Optional.empty(); // A whole migration was missed, so its joiners are unknown.
     }
     return Optional.of(new Audit(write, dueAt, latest, forwarder, others));
+  }
+
+  /**
+   * Returns the joiner that takes this audit over, if a migration has ended between two views and
+   * has taken the shard from {@code slot}.
+   *
+   * <p>A joiner copies signed records from three replicas, so no single one can withhold them. It
+   * does not owe a record that was written during its migration, which it may have missed.
+   */
+  public Optional<Integer> successor(ClusterView before, ClusterView after, int slot) {
+    ShardId shard = ShardId.of(write.key());
+    ReplicaSet old = before.primaryReplicas(shard);
+    ReplicaSet next = after.primaryReplicas(shard);
+    if (!isSigned()
+        || next.contains(slot)
+        || !before.migratingReplicas(shard).equals(Optional.of(next))) {
+      return Optional.empty();
+    }
+    long earlierLeavers =
+        old.slots().stream()
+            .takeWhile(each -> each != slot)
+            .filter(each -> !next.contains(each))
+            .count();
+    return next.slots().stream()
+        .filter(each -> !old.contains(each))
+        .skip(earlierLeavers)
+        .findFirst()
+        .filter(joiner -> !otherReplicas.contains(joiner));
+  }
+
+  /**
+   * Returns whether no other operator can have changed the record. Only then does an unanswered
+   * read cost uptime: otherwise the value may have been replaced by one that is too large to send
+   * in time.
+   */
+  public boolean mustBeAnswered() {
+    return isSigned() || (forwarder.isEmpty() && otherReplicas.isEmpty());
+  }
+
+  /** Returns whether the record is in a verified namespace. */
+  public boolean isSigned() {
+    return write.namespace().isVerified();
   }
 
   public long ageSeconds(long nowUnixSeconds) {
@@ -141,13 +186,15 @@ public record Audit(
     Optional<LiveRecord> found =
         response.answer() instanceof Answer.Found(var record) ? record : Optional.empty();
     if (found.filter(record -> record.value().equals(write.value())).isPresent()
-        || showsLaterWrite(response, found)) {
+        || (!isSigned() && showsLaterWrite(response, found))) {
       return Optional.empty();
     }
     Set<Integer> suspects = new HashSet<>(readForwarders);
     forwarder.ifPresent(suspects::add);
-    if (response.metadata().isEmpty()
-        || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS) {
+    boolean mayHideLaterWrite =
+        response.metadata().isEmpty()
+            || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS;
+    if (!isSigned() && mayHideLaterWrite) {
       suspects.addAll(otherReplicas);
     }
     return Optional.of(new Failure(found.isPresent() ? Fault.WRONG : Fault.MISSING, suspects));

@@ -3,24 +3,24 @@ package network.wcn.app.oracle.service;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.Audit;
 import network.wcn.domain.audit.AuditNamespaces;
+import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.audit.AuditTally;
-import network.wcn.domain.audit.HiddenAudit;
 import network.wcn.domain.audit.ServiceRound;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
@@ -46,12 +46,14 @@ final class Auditor implements AutoCloseable {
   private final Ticker ticker;
   private final Random random = new SecureRandom();
   private final Map<OperatorId, Queue<Audit>> pending = new ConcurrentHashMap<>();
-  private final HiddenAudits hidden;
-  private final Consumer<HiddenAudits.Call> scheduler;
+  private final AuditRecords records;
+  private final BooleanSupplier isOpen;
+  private final Metrics metrics;
+  private Optional<ClusterView> lastView = Optional.empty();
   private Set<Integer> forwarders = Set.of();
 
   /**
-   * @param scheduler runs the calls of hidden audits between the rounds
+   * @param isOpen whether anybody may become an operator
    */
   Auditor(
       RpcTransport transport,
@@ -59,21 +61,16 @@ final class Auditor implements AutoCloseable {
       ProbeSettings settings,
       WallClock clock,
       Ticker ticker,
-      Consumer<HiddenAudits.Call> scheduler,
+      BooleanSupplier isOpen,
       Metrics metrics) {
     this.calls = new OperatorCalls(transport, nodes, settings.secretKey().peerId(), clock, ticker);
     this.namespaces = new AuditNamespaces(settings.secretKey().peerId());
     this.settings = settings;
     this.clock = clock;
     this.ticker = ticker;
-    this.hidden =
-        new HiddenAudits(
-            new NodeForwarding(calls, nodes, settings, ticker),
-            settings.audits(),
-            clock,
-            random,
-            metrics);
-    this.scheduler = scheduler;
+    this.records = new AuditRecords(settings, clock, random);
+    this.isOpen = isOpen;
+    this.metrics = metrics;
   }
 
   /** Returns whether the cluster gives {@code oracle} a namespace. */
@@ -88,11 +85,13 @@ final class Auditor implements AutoCloseable {
    * @param time the Unix seconds under which failures are recorded
    */
   Sampler.Round round(ClusterView view, long time) throws InterruptedException {
-    calls.follow(view);
-    carryAuditsInto(view);
+    var scope = new AuditScope(view, isOpen.getAsBoolean());
+    calls.follow(scope);
+    carryAuditsInto(scope);
     var round =
         new OperatorVisit.Round(
-            view,
+            scope,
+            records,
             namespaces.choose(view).orElseThrow(),
             forwarders,
             Deadline.after(ticker, settings.timeout().dividedBy(2)),
@@ -101,7 +100,8 @@ final class Auditor implements AutoCloseable {
             settings.audits(),
             clock,
             ticker,
-            random);
+            random,
+            metrics);
     Map<Integer, OperatorVisit.Result> results =
         IntStream.range(0, view.operators().size())
             .filter(slot -> view.operator(slot).isPresent())
@@ -113,45 +113,49 @@ final class Auditor implements AutoCloseable {
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    forwarders = slotsWith(results, OperatorVisit.Result::canForward);
-    if (HiddenAudit.isUsedIn(view)) {
-      Set<Integer> serving =
-          slotsWith(results, result -> result.service().storage() == ServiceRound.Storage.SERVED);
-      hidden.plan(new HiddenAudits.Round(view, serving, forwarders, time)).forEach(scheduler);
-    }
+    forwarders =
+        results.entrySet().stream()
+            .filter(entry -> entry.getValue().canForward())
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
     return summarize(view, results);
   }
 
-  private static Set<Integer> slotsWith(
-      Map<Integer, OperatorVisit.Result> results, Predicate<OperatorVisit.Result> condition) {
-    return results.entrySet().stream()
-        .filter(entry -> condition.test(entry.getValue()))
-        .map(Map.Entry::getKey)
-        .collect(Collectors.toSet());
-  }
-
   private OperatorVisit.Result visit(OperatorVisit.Round round, int slot) {
-    Queue<Audit> audits =
-        pending.computeIfAbsent(
-            idAt(round.view(), slot),
-            _ -> new PriorityQueue<>(Comparator.comparingLong(Audit::dueAt)));
-    return new OperatorVisit(round, calls, slot, audits).run();
+    return new OperatorVisit(round, calls, slot, auditsOf(round.view(), slot)).run();
   }
 
-  private void carryAuditsInto(ClusterView view) {
+  private Queue<Audit> auditsOf(ClusterView view, int slot) {
+    return pending.computeIfAbsent(
+        idAt(view, slot), _ -> new PriorityQueue<>(Comparator.comparingLong(Audit::dueAt)));
+  }
+
+  private void carryAuditsInto(AuditScope scope) {
+    ClusterView view = scope.view();
+    ClusterView before = lastView.orElse(view);
+    lastView = Optional.of(view);
     long now = clock.unixSeconds();
-    PeerId self = settings.secretKey().peerId();
-    pending.keySet().removeIf(operator -> view.slotOf(operator).isEmpty());
-    pending.forEach((operator, audits) -> {
-      int slot = view.slotOf(operator).orElseThrow();
-      List<Audit> carried =
-          audits.stream()
-              .filter(audit -> view.mayUse(self, audit.write().namespace()))
-              .flatMap(audit -> audit.carriedInto(view, slot, now).stream())
-              .toList();
-      audits.clear();
-      audits.addAll(carried);
+    Map<OperatorId, Queue<Audit>> earlier = Map.copyOf(pending);
+    pending.clear();
+    earlier.forEach((operator, audits) -> {
+      int oldSlot = before.slotOf(operator).orElseThrow();
+      Optional<Integer> ownSlot = view.slotOf(operator).stream().boxed().findAny();
+      for (Audit audit : audits) {
+        audit
+            .successor(before, view, oldSlot)
+            .or(() -> ownSlot)
+            .filter(_ -> mayRead(scope, audit.write().namespace()))
+            .ifPresent(
+                slot -> audit.carriedInto(view, slot, now).ifPresent(auditsOf(view, slot)::add));
+      }
     });
+  }
+
+  private boolean mayRead(AuditScope scope, Namespace namespace) {
+    AuditScope.Kind kind = records.kindOf(namespace);
+    return kind == AuditScope.Kind.GRANTED
+        ? scope.view().mayUse(settings.secretKey().peerId(), namespace)
+        : scope.kinds().contains(kind);
   }
 
   private Sampler.Round summarize(ClusterView view, Map<Integer, OperatorVisit.Result> results) {
@@ -164,10 +168,10 @@ final class Auditor implements AutoCloseable {
     Map<OperatorId, AuditTally> audits = new HashMap<>();
     results.forEach((slot, result) -> {
       OperatorId operator = idAt(view, slot);
-      if (service.isUp(slot) && !hidden.isEvading(operator)) {
+      if (service.isUp(slot)) {
         up.put(operator, result.latencyMicros());
       }
-      AuditTally tally = result.audits().plus(hidden.takeTally(operator));
+      AuditTally tally = result.audits();
       if (tally.answered() > 0) {
         audits.put(operator, tally);
       }

@@ -18,7 +18,8 @@ import network.wcn.port.time.Deadline;
  * Runs one operator's audits that are due in a round.
  *
  * <p>An unanswered read does not fail its audit, because a database that is being rebuilt refuses
- * reads too. Instead the operator counts as down; otherwise it could avoid audits by not answering.
+ * reads too. Instead the operator counts as down, if the audit {@linkplain Audit#mustBeAnswered
+ * must be answered}.
  */
 final class DueAudits {
   private final OperatorVisit.Round round;
@@ -46,31 +47,34 @@ final class DueAudits {
   }
 
   /**
-   * Runs the due audits through one of the operator's own nodes. Returns false if one was not
-   * answered. An audit that is interrupted by the end of the round is retried first in the next.
+   * Runs the due audits through one of the operator's own nodes. Returns false if the operator
+   * counts as down. An audit that is interrupted by the end of the round is retried first in the
+   * next. So is an unanswered signed one, so that silence costs more than a failure.
    */
   boolean ask(Route route) {
     while (isAnyDue()) {
       Audit audit = pending.remove();
       Optional<StorageResponse.Succeeded> answer = read(audit, route, round.deadline());
-      if (answer.isEmpty()) {
-        boolean isCutShort = isCutShort();
-        if (isCutShort) {
+      round.countCall("read", answer.isPresent());
+      if (answer.isPresent()) {
+        count(audit, answer.get(), Set.of());
+      } else if (isCutShort()) {
+        pending.add(audit);
+      } else if (audit.mustBeAnswered()) {
+        if (audit.isSigned()) {
           pending.add(audit);
         }
-        return isCutShort;
+        return false;
       }
-      count(audit, answer.get(), Set.of());
     }
     return true;
   }
 
   /**
-   * Runs the due audits through other operators. Returns false if several forwarders got no answer
-   * to one. An unanswered audit is never retried, because the forwarders know its key and could
-   * delete the record.
+   * Runs the due audits through other operators. An unanswered audit is dropped without blame,
+   * because the forwarders know its key and could have changed the record.
    */
-  boolean askThrough(List<Integer> forwarders) {
+  void askThrough(List<Integer> forwarders) {
     while (isAnyDue()) {
       Audit audit = pending.remove();
       // Try the operator that forwarded the write first. Every forwarder is a suspect if the audit
@@ -82,18 +86,15 @@ final class DueAudits {
                   forwarders.stream())
               .distinct()
               .toList();
-      if (!isAnsweredThrough(forwarderOrder, audit)) {
-        return forwarderOrder.size() < OperatorVisit.MIN_FORWARDERS || isCutShort();
-      }
+      readThrough(forwarderOrder, audit);
     }
-    return true;
   }
 
   /**
    * Tries the forwarders in turn. Each gets a share of the remaining time, so that an unresponsive
    * one cannot use it all.
    */
-  private boolean isAnsweredThrough(List<Integer> forwarders, Audit audit) {
+  private void readThrough(List<Integer> forwarders, Audit audit) {
     Set<Integer> asked = new HashSet<>();
     for (int forwarder : forwarders) {
       Duration left = Duration.ofNanos(round.deadline().remainingNanos(round.ticker()));
@@ -106,10 +107,9 @@ final class DueAudits {
               route -> read(audit, route, attemptDeadline));
       if (answer.isPresent()) {
         count(audit, answer.get(), asked);
-        return true;
+        return;
       }
     }
-    return false;
   }
 
   private boolean isAnyDue() {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
-import network.wcn.domain.audit.HiddenAudit;
+import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -34,6 +34,7 @@ import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
 
@@ -63,7 +64,7 @@ final class OperatorCalls implements AutoCloseable {
    * @param forwarder the slot of the operator that the link leads to, if that is not {@code
    *     operator}
    */
-  record Route(RpcLink link, OperatorId operator, OptionalInt forwarder) {
+  record Route(NodeEndpoint node, RpcLink link, OperatorId operator, OptionalInt forwarder) {
     /**
      * Returns whether this route ends at a Java node of the operator, which could forward calls to
      * others.
@@ -84,12 +85,13 @@ final class OperatorCalls implements AutoCloseable {
   }
 
   /** Connects to all nodes of the view. */
-  void follow(ClusterView view) {
+  void follow(AuditScope scope) {
+    ClusterView view = scope.view();
     List<Api> apis = new ArrayList<>(List.of(Api.COORDINATOR, Api.DIRECT));
     if (view.isNode(self)) {
       apis.add(Api.REPLICA);
     }
-    if (HiddenAudit.isUsedIn(view)) {
+    if (scope.kinds().contains(AuditScope.Kind.PRIVATE)) {
       apis.add(Api.AUTH);
     }
     links.keep(
@@ -101,9 +103,16 @@ final class OperatorCalls implements AutoCloseable {
             .toList());
   }
 
-  /** Returns the link to one API of a node, if it is connected. */
-  Optional<RpcLink> openLink(NodeEndpoint node, Api api) {
-    return links.link(new NodeApi(node, api)).filter(RpcLink::isOpen);
+  /** Opens the private namespace of {@code owner} on a direct route, if its node can be reached. */
+  void openNamespace(Route route, SecretKey owner, Deadline deadline) {
+    links
+        .link(new NodeApi(route.node, Api.AUTH))
+        .filter(auth -> awaitOpen(auth, deadline) && awaitOpen(route.link, deadline))
+        .ifPresent(auth -> new NamespaceTokens(self, owner).renew(auth, route.link, deadline));
+  }
+
+  private boolean awaitOpen(RpcLink link, Deadline deadline) {
+    return link.awaitOpen(deadline.earlier(Deadline.after(ticker, MAX_OPEN_WAIT)));
   }
 
   List<Route> toCoordinators(ClusterView view, ClusterOperator operator) {
@@ -113,13 +122,18 @@ final class OperatorCalls implements AutoCloseable {
   }
 
   /**
-   * Returns the routes to an operator's database through its own nodes. The direct API is safe for
-   * every listed node: each call names the operator, so another operator's node does not answer
-   * from its own database.
+   * Returns the direct routes to an operator's database. They omit another operator's node, whose
+   * link the borrower could fill with calls that it never answers.
    */
+  List<Route> toDatabaseDirectly(ClusterView view, ClusterOperator operator) {
+    return routes(nodes.unlessBorrowed(view, operator), Api.DIRECT, operator, OptionalInt.empty())
+        .toList();
+  }
+
+  /** Returns all routes to an operator's database through its own nodes. */
   List<Route> toDatabase(ClusterView view, ClusterOperator operator) {
     return Stream.concat(
-            routes(operator.nodes(), Api.DIRECT, operator, OptionalInt.empty()),
+            toDatabaseDirectly(view, operator).stream(),
             routes(nodes.of(view, operator.id()), Api.REPLICA, operator, OptionalInt.empty()))
         .toList();
   }
@@ -136,8 +150,12 @@ final class OperatorCalls implements AutoCloseable {
   private Stream<Route> routes(
       List<NodeEndpoint> entryNodes, Api api, ClusterOperator operator, OptionalInt forwarder) {
     return entryNodes.stream()
-        .flatMap(node -> links.link(new NodeApi(node, api)).stream())
-        .map(link -> new Route(link, operator.id(), forwarder));
+        .distinct()
+        .flatMap(node ->
+            links
+                .link(new NodeApi(node, api))
+                .map(link -> new Route(node, link, operator.id(), forwarder))
+                .stream());
   }
 
   /** Returns whether the write was acknowledged. */
@@ -160,7 +178,7 @@ final class OperatorCalls implements AutoCloseable {
       Operation operation,
       Optional<RequestTrailer> trailer,
       Deadline deadline) {
-    if (!route.link.awaitOpen(deadline.earlier(Deadline.after(ticker, MAX_OPEN_WAIT)))) {
+    if (!awaitOpen(route.link, deadline)) {
       return Optional.empty();
     }
     RpcMethod method = StorageCodec.method(operation);

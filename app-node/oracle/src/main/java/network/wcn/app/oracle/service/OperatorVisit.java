@@ -15,8 +15,8 @@ import network.wcn.app.oracle.service.OperatorCalls.Route;
 import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.audit.Audit;
+import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.audit.AuditTally;
-import network.wcn.domain.audit.HiddenAudit;
 import network.wcn.domain.audit.ServiceRound;
 import network.wcn.domain.audit.ServiceRound.Storage;
 import network.wcn.domain.identity.Namespace;
@@ -25,8 +25,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.RecordVersion;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -35,22 +34,14 @@ import network.wcn.port.time.WallClock;
  * One round's calls to one operator: probes its database and its coordinators, runs the audits that
  * are due, and writes the records for later audits. All calls share one deadline.
  *
- * <p>An audit reads back a record that the oracle wrote earlier. If the database does not answer
- * directly, the calls go through other operators, called forwarders.
+ * <p>An audit reads back a record that the oracle wrote earlier. If the network may include the
+ * reference and the database does not answer directly, the calls go through other operators, called
+ * forwarders.
  */
 final class OperatorVisit {
-  private static final int KEY_BYTES = 16;
-  private static final int VALUE_BYTES = 64;
-  private static final long PROBE_TTL_SECONDS = 600;
-
-  /**
-   * How many random keys to try in search of one that the operator holds. With 256 operators, about
-   * one key in 52 qualifies.
-   */
-  private static final int MAX_KEY_DRAWS = 2_000;
 
   /** How many forwarders must fail before the operator is blamed. One alone may be dishonest. */
-  static final int MIN_FORWARDERS = 2;
+  private static final int MIN_FORWARDERS = 2;
 
   private static final int MAX_FORWARDERS = 3;
 
@@ -70,7 +61,8 @@ final class OperatorVisit {
    * @param time the Unix seconds under which results are recorded
    */
   record Round(
-      ClusterView view,
+      AuditScope scope,
+      AuditRecords records,
       Namespace namespace,
       Set<Integer> forwarders,
       Deadline halfTime,
@@ -79,7 +71,29 @@ final class OperatorVisit {
       AuditSettings settings,
       WallClock clock,
       Ticker ticker,
-      Random random) {
+      Random random,
+      Metrics metrics) {
+    ClusterView view() {
+      return scope.view();
+    }
+
+    Optional<AuditRecords.Planned> plan(int slot) {
+      return records.plan(scope, namespace, slot);
+    }
+
+    void countCall(String call, boolean isAnswered) {
+      if (scope.isDirect()) {
+        metrics
+            .counter(
+                "wcn_oracle_hidden_audit_calls_total",
+                "call",
+                call,
+                "result",
+                isAnswered ? "answered" : "unanswered")
+            .increment();
+      }
+    }
+
     boolean hasTime() {
       return !deadline.hasPassed(ticker) && !Thread.currentThread().isInterrupted();
     }
@@ -102,32 +116,38 @@ final class OperatorVisit {
   OperatorVisit(Round round, OperatorCalls calls, int slot, Queue<Audit> pendingAudits) {
     this.round = round;
     this.calls = calls;
-    this.view = round.view;
+    this.view = round.view();
     this.slot = slot;
     this.operator = view.operator(slot).orElseThrow();
     this.pendingAudits = pendingAudits;
   }
 
   Result run() {
-    Optional<Bytes> heldKey = drawKeyHeldByOperator();
-    Operation.Set probe =
-        newRecord(
-            heldKey.orElseGet(() -> randomBytes(KEY_BYTES)),
-            new Expiration(round.clock.unixSeconds() + PROBE_TTL_SECONDS));
+    boolean isDirect = round.scope.isDirect();
+    Optional<AuditRecords.Planned> first = round.plan(slot);
+    Operation.Set probe = round.records.probe(view, round.namespace, slot);
     List<Integer> forwarders = drawForwarders();
-    Optional<Contact> database = heldKey.flatMap(_ -> probeDatabase(probe, forwarders));
+    Optional<Contact> database =
+        first.flatMap(planned ->
+            isDirect ? probeDirectly(planned.write()) : probeDatabase(probe, forwarders));
     Optional<Contact> coordinator =
         OperatorCalls.firstSuccess(
             calls.toCoordinators(view, operator), route -> probeCoordinator(route, probe));
 
-    boolean canBlameOperator = heldKey.isPresent() && forwarders.size() >= MIN_FORWARDERS;
+    boolean canBlameOperator =
+        first.isPresent() && (isDirect || forwarders.size() >= MIN_FORWARDERS);
     Storage storage = canBlameOperator ? Storage.FAILED : Storage.NOT_ASKED;
     DueAudits due = new DueAudits(round, calls, operator, pendingAudits);
     if (database.isPresent() && database.get().route.forwarder().isEmpty()) {
       storage = due.ask(database.get().route) ? Storage.SERVED : Storage.FAILED;
-      writeAudits(database.get(), coordinator);
+      if (isDirect) {
+        pendingAudits.addAll(new DirectAudits(round, calls, slot, first.orElseThrow()).write());
+      } else {
+        writeAudits(database.get(), coordinator);
+      }
     } else if (database.isPresent()) {
-      storage = due.askThrough(forwarders) ? Storage.SERVED : Storage.FAILED;
+      storage = Storage.SERVED;
+      due.askThrough(forwarders);
       contactForWrites(database.get(), forwarders.getFirst(), probe)
           .ifPresent(contact -> writeAudits(contact, coordinator));
     }
@@ -141,6 +161,21 @@ final class OperatorVisit {
         database.or(() -> coordinator).map(Contact::latencyMicros).orElse(0L),
         database.filter(contact -> contact.route.isDirect()).isPresent(),
         due.tally());
+  }
+
+  /**
+   * Probes with an audit's record, so that an operator which refuses its kind is down. No other
+   * operator knows the key yet.
+   */
+  private Optional<Contact> probeDirectly(Operation.Set write) {
+    return OperatorCalls.firstSuccess(
+        calls.toDatabaseDirectly(view, operator),
+        route -> {
+          if (round.scope.kinds().contains(AuditScope.Kind.PRIVATE)) {
+            calls.openNamespace(route, round.records.ownerKey(), round.halfTime);
+          }
+          return writeAndRead(route, write, round.deadline);
+        });
   }
 
   private Optional<Contact> probeDatabase(Operation.Set probe, List<Integer> forwarders) {
@@ -187,23 +222,20 @@ final class OperatorVisit {
   }
 
   /**
-   * Writes the records for later audits, unless the network uses hidden audits. For a Java
+   * Writes the records for later audits in a network that may include the reference. For a Java
    * database, each record is first written to all replicas like a client's, so that a rebuild
    * restores it. It becomes an audit once the audited database has acknowledged it directly.
    */
   private void writeAudits(Contact database, Optional<Contact> coordinator) {
     boolean isOnAllReplicas = database.showsHeaders || database.route.isDirect();
-    if (HiddenAudit.isUsedIn(view) || (isOnAllReplicas && coordinator.isEmpty())) {
+    if (isOnAllReplicas && coordinator.isEmpty()) {
       return;
     }
     for (int i = 0; i < round.settings.perRound() && round.hasTime(); i++) {
-      long dueAt =
-          round.clock.unixSeconds()
-              + Audit.delaySeconds(
-                  round.random.nextDouble(), round.settings.maxDelay().toSeconds());
+      Optional<AuditRecords.Planned> planned = round.plan(slot);
       Optional<Operation.Set> write =
-          drawKeyHeldByOperator()
-              .map(key -> newRecord(key, Audit.expiration(dueAt)))
+          planned
+              .map(AuditRecords.Planned::write)
               .filter(set ->
                   !isOnAllReplicas
                       || calls.write(view, coordinator.orElseThrow().route, set, round.deadline))
@@ -212,7 +244,7 @@ final class OperatorVisit {
           .map(set ->
               new Audit(
                   set,
-                  dueAt,
+                  planned.orElseThrow().dueAt(),
                   view.contract().migration().id(),
                   database.route.forwarder(),
                   isOnAllReplicas ? otherReplicas(set.key()) : Set.of()))
@@ -225,29 +257,6 @@ final class OperatorVisit {
     return view.primaryReplicas(ShardId.of(key)).slots().stream()
         .filter(other -> other != slot)
         .collect(Collectors.toSet());
-  }
-
-  private Operation.Set newRecord(Bytes key, Expiration expiration) {
-    return new Operation.Set(
-        round.namespace,
-        key,
-        randomBytes(VALUE_BYTES),
-        expiration,
-        new RecordVersion(round.clock.unixMicros()));
-  }
-
-  /** Returns a key in a random shard of the operator; empty if it holds none. */
-  private Optional<Bytes> drawKeyHeldByOperator() {
-    return Stream.generate(() -> randomBytes(KEY_BYTES))
-        .limit(MAX_KEY_DRAWS)
-        .filter(key -> view.primaryReplicas(ShardId.of(key)).contains(slot))
-        .findFirst();
-  }
-
-  private Bytes randomBytes(int sizeBytes) {
-    byte[] bytes = new byte[sizeBytes];
-    round.random.nextBytes(bytes);
-    return Bytes.wrap(bytes);
   }
 
   private List<Integer> drawForwarders() {

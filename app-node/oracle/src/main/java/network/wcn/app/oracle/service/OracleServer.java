@@ -25,7 +25,7 @@ import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.app.oracle.wiring.OracleAdapters;
 import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.Backoff;
-import network.wcn.domain.audit.HiddenAudit;
+import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.membership.ClusterView;
@@ -84,6 +84,7 @@ public final class OracleServer {
   /** How far a test chain's clock is ahead of the system clock. */
   private final AtomicLong clockOffsetSeconds = new AtomicLong();
 
+  private volatile boolean isOpen;
   private volatile long nextEpochToReport;
   private volatile long lastSampleNanos = ticker.nanos();
   private int consecutiveReportFailures;
@@ -138,11 +139,9 @@ public final class OracleServer {
     OperatorProbe probe =
         new OperatorProbe(transport, nodes, probeSettings.timeout(), systemClock, ticker);
     lifecycle.onClose("probe", probe);
-    ScatteredCalls scheduler = new ScatteredCalls();
     Auditor auditor =
-        new Auditor(transport, nodes, probeSettings, systemClock, ticker, scheduler, metrics);
+        new Auditor(transport, nodes, probeSettings, systemClock, ticker, () -> isOpen, metrics);
     lifecycle.onClose("auditor", auditor);
-    lifecycle.onClose("hidden audits", scheduler);
     lifecycle.onClose("http", openHttp(store, disk, readiness));
 
     // Parts close in reverse order, so the sampler stops before its links do. Otherwise the
@@ -199,7 +198,7 @@ public final class OracleServer {
     log.atInfo()
         .addKeyValue("peer_id", probeSettings.secretKey().peerId())
         .addKeyValue("audits", canAudit(view()))
-        .addKeyValue("audits_hidden", HiddenAudit.isUsedIn(view()))
+        .addKeyValue("audited_namespaces", new AuditScope(view(), isOpen).kinds())
         .addKeyValue("sends_reports", settings.canSign())
         .addKeyValue("next_epoch", nextEpochToReport)
         .log("The oracle is running");
@@ -283,7 +282,8 @@ public final class OracleServer {
 
   private HttpPort openHttp(SampleStore store, DiskWatchdog disk, Readiness readiness) {
     metrics.gauge("wcn_oracle_auditing", () -> canAudit(view()) ? 1 : 0);
-    metrics.gauge("wcn_oracle_audits_hidden", () -> HiddenAudit.isUsedIn(view()) ? 1 : 0);
+    metrics.gauge(
+        "wcn_oracle_audits_hidden", () -> new AuditScope(view(), isOpen).isDirect() ? 1 : 0);
     metrics.gauge("wcn_oracle_last_accepted_epoch", () -> nextEpochToReport - 1);
     metrics.gauge(
         "wcn_oracle_report_overdue_seconds",
@@ -318,6 +318,7 @@ public final class OracleServer {
     }
     PerformanceReader performance = contracts.performance().orElseThrow();
     nextEpochToReport = performance.nextEpoch().number();
+    isOpen = contracts.open().isPresent();
     Optional<ClusterView> unchangedView =
         targets
             .get()

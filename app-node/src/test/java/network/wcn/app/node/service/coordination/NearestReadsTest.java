@@ -32,6 +32,7 @@ import network.wcn.tck.rpc.RecordedCall;
 import network.wcn.wire.storage.ClientRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -90,6 +91,7 @@ class NearestReadsTest {
     return ((Answer.Found) answer).record().isPresent();
   }
 
+  @Tag("nearest-reads")
   @Test
   void aReplicaThatHasCaughtUpAnswersAlone() {
     assertFalse(findsRecord());
@@ -103,6 +105,7 @@ class NearestReadsTest {
     assertTrue(findsRecord());
   }
 
+  @Tag("nearest-reads")
   @Test
   void aReplicaThatIsCatchingUpDoesNotAnswerAlone() {
     nearest.setLease(Optional.empty());

@@ -17,6 +17,7 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReleaseMonitorTest {
@@ -60,6 +61,7 @@ class ReleaseMonitorTest {
         .isInstanceOf(TooOldException.class);
   }
 
+  @Tag("require-release")
   @Test
   void aRequiredReleaseIsShownButEndsNoNode() {
     set(NetworkReleases.NONE.withRequired(Optional.of(new NetworkReleases.Required(NEXT, 0))));

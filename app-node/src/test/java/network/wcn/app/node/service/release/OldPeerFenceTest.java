@@ -15,6 +15,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.metrics.Metrics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class OldPeerFenceTest {
@@ -47,6 +48,7 @@ class OldPeerFenceTest {
     assertThat(BuildVersion.current().release().withoutPatch()).isEqualTo(ReleaseFence.OWN);
   }
 
+  @Tag("finalize-release")
   @Test
   void finalizingKeepsOutOldServersButNotOldClients() {
     assertThat(Api.values()).allMatch(this::admitsUnannounced);

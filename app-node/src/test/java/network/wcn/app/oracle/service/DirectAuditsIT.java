@@ -1,0 +1,250 @@
+package network.wcn.app.oracle.service;
+
+import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import network.wcn.app.node.service.LocalNetwork;
+import network.wcn.app.node.service.TestNetwork;
+import network.wcn.app.oracle.settings.AuditSettings;
+import network.wcn.app.oracle.settings.ProbeSettings;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.Api;
+import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.harness.Extended;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
+import network.wcn.tck.process.TestTier;
+import network.wcn.wire.onchain.ReleaseSettings;
+import network.wcn.wire.storage.StorageCodec;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An oracle audits five real operators of a finalized network, some of which are modified. */
+@Timeout(600)
+@Extended
+class DirectAuditsIT {
+  private static final int ATTACKER = 0;
+  private static final int VICTIM = 1;
+  private static final int DROPS_A_QUARTER = 2;
+  private static final int INVENTS = 3;
+  private static final int AUDITS = TestTier.isLong() ? 1_000 : 100;
+  private static final ProbeSettings SETTINGS =
+      new ProbeSettings(
+          LocalNetwork.CLIENT,
+          TestNetwork.OWNER,
+          LocalNetwork.CLUSTER_KEY,
+          Optional.empty(),
+          Duration.ofSeconds(30),
+          0,
+          false,
+          new AuditSettings(10, Duration.ofSeconds(1)));
+
+  private final Map<OperatorId, AuditTally> tallies = new HashMap<>();
+  private final Queue<Operation.Set> seenByAttacker = new ConcurrentLinkedQueue<>();
+  private volatile Function<Operation, Optional<StorageResponse>> victimAnswers =
+      _ -> Optional.empty();
+  private boolean isOpen;
+  @AutoClose private final RpcTransport transport = LocalNetwork.transport(LocalNetwork.CLIENT);
+
+  @AutoClose
+  private final RpcTransport attacker = LocalNetwork.transport(LocalNetwork.nodeKey(ATTACKER));
+
+  @AutoClose
+  private final Auditor auditor =
+      new Auditor(
+          transport,
+          new ListedNodes(transport, Optional.empty(), Ticker.system()),
+          SETTINGS,
+          WallClock.system(),
+          Ticker.system(),
+          () -> isOpen,
+          Metrics.none());
+
+  @Tag("audits")
+  @Test
+  void cheatersFailTheShareThatTheyDropAndAVictimNothing(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    isOpen = true;
+    try (LocalNetwork network = start(directory)) {
+      StoredRecord delete =
+          StoredRecord.tombstone(new RecordVersion(2 * WallClock.system().unixMicros()));
+      network.modifyNode(
+          DROPS_A_QUARTER,
+          CheatingNode.droppingVerified(4, CheatingNode.missing(Optional.empty()))::around);
+      network.modifyNode(
+          INVENTS,
+          CheatingNode.droppingVerified(1, CheatingNode.missing(Optional.of(delete)))::around);
+
+      auditUnderAttack(network);
+
+      AuditTally quarter = tally(DROPS_A_QUARTER);
+      double fiveDeviations = 5 * Math.sqrt(quarter.answered() * 0.25 * 0.75);
+      assertThat((double) quarter.counted())
+          .isCloseTo(quarter.answered() / 4.0, within(fiveDeviations));
+      assertThat(tally(INVENTS).counted()).isEqualTo(tally(INVENTS).answered());
+      assertThat(tally(VICTIM).failed()).isZero();
+      assertRefusingSignedRecordsCostsUptime(network.view());
+    }
+  }
+
+  private void assertRefusingSignedRecordsCostsUptime(ClusterView view)
+      throws InterruptedException {
+    refuse(operation -> operation.namespace().isVerified());
+    assertThat(round(view)).doesNotContain(TestNetwork.operator(VICTIM));
+
+    refuseReadsOfEarlierWrites(Namespace::isVerified);
+    await().until(() -> !round(view).contains(TestNetwork.operator(VICTIM)));
+
+    refuse(_ -> false);
+    assertThat(round(view)).contains(TestNetwork.operator(VICTIM));
+    assertThat(tally(VICTIM).failed()).isZero();
+  }
+
+  @Tag("audits")
+  @Test
+  void attacksOnUnsignedRecordsCostTheirVictimNothing(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    try (LocalNetwork network = start(directory)) {
+      Set<Namespace> audited = ConcurrentHashMap.newKeySet();
+      network.modifyNode(
+          DROPS_A_QUARTER,
+          new CheatingNode(operation -> {
+            audited.add(operation.namespace());
+            return Optional.empty();
+          })
+              ::around);
+
+      auditUnderAttack(network);
+
+      assertThat(tally(VICTIM).counted()).isZero();
+      assertThat(audited).as("granted, private and verified").filteredOn(namespace -> !namespace.equals(Namespace.OF_NODES)).hasSize(3);
+
+      // On a slow link, a read fails like this if the attacker has made the value huge.
+      refuseReadsOfEarlierWrites(namespace -> !namespace.isVerified());
+      int answered = tally(VICTIM).answered();
+      while (tally(VICTIM).answered() < answered + 20) {
+        assertThat(round(network.view())).contains(TestNetwork.operator(VICTIM));
+      }
+    }
+  }
+
+  private void refuseReadsOfEarlierWrites(Predicate<Namespace> namespaces) {
+    Set<Bytes> later = ConcurrentHashMap.newKeySet();
+    refuse(operation -> {
+      if (operation instanceof Operation.Set) {
+        later.add(operation.key());
+      }
+      return namespaces.test(operation.namespace()) && !later.contains(operation.key());
+    });
+  }
+
+  private void refuse(Predicate<Operation> refused) {
+    victimAnswers =
+        operation ->
+            refused.test(operation)
+                ? Optional.of(StorageResponse.of(Refusal.internal("no")))
+                : Optional.empty();
+  }
+
+  private LocalNetwork start(Path directory) throws IOException {
+    var network =
+        new LocalNetwork(
+            directory,
+            5,
+            WallClock.system(),
+            NetworkSettings.DEFAULTS.withVerifiedNamespaces(true));
+    network.call(
+        TestNetwork.OWNER,
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(
+                network.view().contract().settings(),
+                NetworkReleases.NONE.finalizing(new Release(0, 8, 0)))));
+    network.modifyNode(
+        VICTIM, new CheatingNode(operation -> victimAnswers.apply(operation))::around);
+    network.modifyNode(
+        ATTACKER,
+        new CheatingNode(operation -> {
+          if (operation instanceof Operation.Set write) {
+            seenByAttacker.add(write);
+          }
+          return Optional.empty();
+        })
+            ::around);
+    return network;
+  }
+
+  /** Attacks each record between its write and its audit. The victim must be up in every round. */
+  private void auditUnderAttack(LocalNetwork network) throws InterruptedException {
+    ClusterView view = network.view();
+    await().until(() -> round(view).size() == 5);
+    RpcLink victim = attacker.dial(network.node(VICTIM, Api.REPLICA), LocalNetwork.PATIENT);
+    assertThat(victim.awaitOpen(TestNetwork.soon())).isTrue();
+    int sent = 0;
+    while (IntStream.range(0, 5).anyMatch(slot -> tally(slot).answered() < AUDITS)) {
+      while (!seenByAttacker.isEmpty()) {
+        List<ReplicaRequest> attacks = RecordAttacks.on(seenByAttacker.remove());
+        for (int i = 0; i < 3; i++) {
+          StorageRequest attack = ReplicaMessages.toWire(attacks.get(sent++ % attacks.size()), 0);
+          Bytes _ =
+              victim.callAndWait(
+                  StorageCodec.method(attack.operation()),
+                  StorageCodec.encodeRequest(attack),
+                  TestNetwork.soon());
+        }
+      }
+      assertThat(round(view)).contains(TestNetwork.operator(VICTIM));
+    }
+    IntStream.range(0, 5)
+        .forEach(slot ->
+            System.out.printf(
+                "Slot %d: %d answered, %d failed, %d counted%n",
+                slot, tally(slot).answered(), tally(slot).failed(), tally(slot).counted()));
+  }
+
+  /** Runs a round, and returns who is up. */
+  private Set<OperatorId> round(ClusterView view) throws InterruptedException {
+    Sampler.Round round = auditor.round(view, 0);
+    round.audits().forEach((operator, tally) -> tallies.merge(operator, tally, AuditTally::plus));
+    return round.latencyMicros().keySet();
+  }
+
+  private AuditTally tally(int slot) {
+    return tallies.getOrDefault(TestNetwork.operator(slot), AuditTally.NONE);
+  }
+}
