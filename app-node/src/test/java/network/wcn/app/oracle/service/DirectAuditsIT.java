@@ -153,7 +153,10 @@ class DirectAuditsIT {
       auditUnderAttack(network);
 
       assertThat(tally(VICTIM).counted()).isZero();
-      assertThat(audited).as("granted, private and verified").filteredOn(namespace -> !namespace.equals(Namespace.OF_NODES)).hasSize(3);
+      assertThat(audited)
+          .as("granted, private and verified")
+          .filteredOn(namespace -> !namespace.equals(Namespace.OF_NODES))
+          .hasSize(3);
 
       // On a slow link, a read fails like this if the attacker has made the value huge.
       refuseReadsOfEarlierWrites(namespace -> !namespace.isVerified());
