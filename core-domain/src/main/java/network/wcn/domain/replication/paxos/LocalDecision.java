@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -17,7 +18,6 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.StorageReads;
-import network.wcn.domain.verified.SignatureCheck;
 
 /**
  * A compare-and-set at a record's only replica: prepare, accept and commit in one batch, with the
@@ -63,7 +63,8 @@ public record LocalDecision(
     if (log.isEmpty()
         || key.sizeBytes() > MAX_KEY_BYTES
         || !database.isComplete(key)
-        || SignatureCheck.appliesTo(key)
+        || key.namespace().isVerified()
+        || MapHeader.mapOf(key).isPresent() // It could be a verified map's.
         || !LogStatus.areSettled(List.of(Acceptor.statusOfKeyLog(key, stored, nowUnixSeconds)))
         || RequestLimits.OF_REPLICATION
             .check(request.write(), clockUnixMillis / 1_000)
