@@ -25,7 +25,7 @@ final class KeySpaceCommand extends CommandGroup {
       name = "add",
       description = {
         KeySpaceRegistration.ADD,
-        "An operator of the key space must have given the client access."
+        "An operator of the child network must have given the client access."
       })
   void add(
       @Mixin ChangeOptions contract,
@@ -41,7 +41,7 @@ final class KeySpaceCommand extends CommandGroup {
               names = "--network",
               required = true,
               paramLabel = "FILE",
-              description = "Any client.json or the devnet.json of the key space's network.")
+              description = "Any client.json or the devnet.json of the child network.")
           Path networkFile) {
     NetworkFile network = NetworkFile.read(networkFile);
     ClusterKey clusterKey =

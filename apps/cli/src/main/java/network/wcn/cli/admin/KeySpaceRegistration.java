@@ -48,12 +48,13 @@ public record KeySpaceRegistration(
   public static final String DESCRIPTION =
       "Stores namespaces in other networks, with their own regions and replica count.";
   public static final String ADD =
-      "Registers a client's namespace in a key space. The namespace must be empty.";
-  public static final String LIST = "Lists the key spaces and their namespaces.";
-  public static final String REMOVE = "Takes a key space's namespaces back, without their records.";
-  public static final String NAME = "Name of the key space.";
+      "Registers a client's namespace in a child network. The namespace must be empty.";
+  public static final String LIST = "Lists the child networks and their namespaces.";
+  public static final String REMOVE =
+      "Takes a child network's namespaces back, without their records.";
+  public static final String NAME = "Name of the child network.";
   public static final String FORCE =
-      "Confirm that clients will no longer see the records in the key space.";
+      "Confirm that clients will no longer see the records in the child network.";
 
   private static final int PROPAGATION_ATTEMPTS = 10;
   private static final int ACCESS_ATTEMPTS = 4;

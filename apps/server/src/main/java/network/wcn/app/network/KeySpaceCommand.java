@@ -29,7 +29,7 @@ final class KeySpaceCommand extends CommandGroup {
       name = "add",
       description = {
         KeySpaceRegistration.ADD,
-        "All clients get access to the key space, because a gateway may serve the namespace to a user. Repeat the command after adding a client, or after replacing the key space's machines."
+        "All clients get access to the child network, because a gateway may serve the namespace to a user. Repeat the command after adding a client, or after replacing the key space's machines."
       })
   void add(
       @Mixin DirectoryOptions options,
@@ -44,7 +44,7 @@ final class KeySpaceCommand extends CommandGroup {
               names = "--network",
               required = true,
               paramLabel = "DIR",
-              description = "The owner's directory of the key space's network.")
+              description = "The owner's directory of the child network.")
           Path networkPath) {
     ClientConfig client =
         options
