@@ -438,6 +438,7 @@ public final class MapDraft {
     beforeChange();
     HeaderState old = headerState();
     if (usesRange || old.isCleared) {
+      reads.nameUsedLeadingFields();
       draft.dropFieldEdits();
     } else {
       for (Bytes name : smallMapNames()) {

@@ -232,6 +232,17 @@ final class ReadSet {
     return names;
   }
 
+  /**
+   * Adds the leading fields that were used to the named ones. A coordinator settles only those, so
+   * an update must name what it both reads and deletes, or it could miss a compare-and-set.
+   */
+  void nameUsedLeadingFields() {
+    leadingEntries(usedLeadingCount)
+        .forEach(entry -> {
+          var unused = field(entry.field());
+        });
+  }
+
   private List<MapEntry> leadingEntries(int count) {
     List<MapEntry> all = snapshot.leading();
     return all.size() <= count ? all : all.subList(0, count);

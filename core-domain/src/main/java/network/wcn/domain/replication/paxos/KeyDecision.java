@@ -133,6 +133,9 @@ public record KeyDecision(
       editHeader(writes, header.get(), found);
     }
     List<Optional<KeyChange.Edit>> edits = request.change().named();
+    if (edits.getFirst().isEmpty()) {
+      writes.deleteJustExpiredSingle();
+    }
     for (int i = 0; i < edits.size(); i++) {
       if (edits.get(i).isPresent()) {
         writes.edit(i, edits.get(i).get());

@@ -285,6 +285,22 @@ final class KeyWrites {
     return map.header().clearedAt().isNone() ? MapState.Purge.DONE : MapState.Purge.PENDING;
   }
 
+  /**
+   * Deletes a single record that has just expired, which a slower clock would show beside the new
+   * fields.
+   */
+  void deleteJustExpiredSingle() {
+    boolean hasJustExpired =
+        view.named()
+            .getFirst()
+            .map(single -> nowUnixMillis - single.header().expiration().unixMillis())
+            .filter(millis -> millis >= 0 && millis < KeyView.JUST_EXPIRED_SECONDS * 1_000)
+            .isPresent();
+    if (hasJustExpired) {
+      edit(0, new KeyChange.Delete(/* cancelsFailedWrites= */ false));
+    }
+  }
+
   /** Applies an edit to the record with this index in the selection. */
   void edit(int index, KeyChange.Edit edit) {
     RecordKey record = named.get(index);

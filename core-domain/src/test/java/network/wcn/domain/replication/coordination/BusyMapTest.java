@@ -77,7 +77,7 @@ class BusyMapTest {
               ask.request() instanceof ReplicaRequest.ScanFields
                   || ask.request() instanceof ReplicaRequest.Read
                   || (ask.request() instanceof ReplicaRequest.PrepareKey prepare
-                      && !prepare.selection().fields().isEmpty());
+                      && prepare.selection().fields().size() > 1);
           if (isSlow && ask.replica() == 2) {
             advanceWriter();
           }

@@ -162,12 +162,17 @@ public final class HistoryCheck {
 
   /** Ends a call, and returns whether its replies are possible. */
   private boolean end(int index) {
-    running.remove(index);
+    Map<KeyState, Set<Outcome>> byState = Objects.requireNonNull(running.remove(index));
     Call call = calls.get(index);
     if (call.order() != Call.Order.LINEARIZABLE) {
       Set<List<String>> possible = possibleReplies.getOrDefault(index, Set.of());
+      // Two states with equal counts can have another count between them.
+      boolean hasChanged =
+          possible.size() > 1
+              || byState.keySet().stream().map(state -> state.entries().keySet()).distinct().count()
+                  > 1;
       return possible.contains(call.replies().orElseThrow())
-          || (call.order() == Call.Order.PAGED_READ && possible.size() > 1);
+          || (call.order() == Call.Order.PAGED_READ && hasChanged);
     }
     Set<Possibility> remaining = new LinkedHashSet<>();
     for (Possibility each : possibilities) {
