@@ -15,6 +15,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.gateway.request.ErrorReplyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -82,10 +83,14 @@ public final class LegacyHashTtl {
   private Expiration requireAtomicTtl(Expiration used) {
     Expiration latest = AtomicMode.INSTANCE.head(hash.content()).expiration();
     if (MapTtl.hasChanged(used, latest, store.nowUnixMillis())) {
-      throw new ErrorReplyException(
-          "UNKNOWN another client has changed the hash while the network was being finalized");
+      throw overtaken();
     }
     return used;
+  }
+
+  private static ErrorReplyException overtaken() {
+    return new ErrorReplyException(
+        "UNKNOWN another client has changed the hash while the network was being finalized");
   }
 
   /** Returns the expiration that the whole hash was given, or {@link Expiration#NEVER}. */
@@ -175,6 +180,9 @@ public final class LegacyHashTtl {
     try {
       finishWrite(store.records().pipeline(), names, hashExpiration);
     } catch (OperationException e) {
+      if (e.refusal().equals(Optional.of(FormatSwitch.NODE_IS_BEHIND))) {
+        throw overtaken();
+      }
       // An error would make the client repeat a write, such as an increment, that was applied.
       log.atDebug().setCause(e).log("Could not check for a concurrent EXPIRE of a hash");
     }
