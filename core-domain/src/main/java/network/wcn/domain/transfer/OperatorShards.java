@@ -65,13 +65,20 @@ record OperatorShards(ClusterView view, int slot, ShardSet scope) {
         new Stage(view.contract().migration().id() - (isMigrating ? 1 : 0), /* isRunning= */ false);
     return safeView
         .map(safe ->
-            !endOfLastMigration.isAfter(Stage.of(safe)) || (isMigrating && !isMemberIn(safe)))
+            !endOfLastMigration.isAfter(Stage.of(safe)) || (isMigrating && isNewcomer(safe)))
         .orElse(isMigrating && endOfLastMigration.migration() == 0);
   }
 
-  private boolean isMemberIn(ContractView other) {
-    return other.keyspaceInForce().operators().contains(slot)
-        || other.newestKeyspace().operators().contains(slot);
+  /**
+   * Returns whether {@code safe} shows the previous migration, and the operator on neither side of
+   * it. The operator may have had another slot then.
+   */
+  private boolean isNewcomer(ContractView safe) {
+    return safe.migration().id() == view.contract().migration().id() - 1
+        && safe.slotOf(view.operator(slot).orElseThrow().id()).stream()
+            .noneMatch(earlier ->
+                safe.keyspaceInForce().operators().contains(earlier)
+                    || safe.newestKeyspace().operators().contains(earlier));
   }
 
   /** Returns the change that makes the database delete the stale shards. */

@@ -951,6 +951,35 @@ class MigrationDriverTest {
   }
 
   @Test
+  void aFinalizedViewFromBeforeAnOperatorJoinedDoesNotLetItClearShards() {
+    ContractView safe = ledger.view();
+    startMigration(SIX);
+    completeAllBut();
+    startMigration(ViewFixture.spec(List.of(0, 1, 2, 3, 4)));
+    completeAllBut();
+    startMigration(SIX);
+    evidence = () -> new ViewEvidence.FromChain(ledger.view(), Optional.of(safe));
+
+    assertFalse(dropsShards(driver(JOINER, NODE), 100));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 6, false", "6, 0, true"})
+  void onlyANewcomerClearsShardsInANewSlotWithoutWaiting(int joiner, int other, boolean clears) {
+    startMigration(ViewFixture.spec(List.of(1, 2, 3, 4, 5)));
+    ContractView safe = ledger.view();
+    completeAllBut();
+    call(OWNER, new ContractCall.RemoveNodeOperator(ViewFixture.entry(0).id()));
+    call(OWNER, new ContractCall.AddNodeOperator(ViewFixture.entry(other)));
+    call(OWNER, new ContractCall.AddNodeOperator(ViewFixture.entry(joiner)));
+    startMigration(ViewFixture.spec(List.of(1, 2, 3, 4, 5, 6)));
+    evidence = () -> new ViewEvidence.FromChain(ledger.view(), Optional.of(safe));
+    mostCopies = 0;
+
+    assertEquals(clears, dropsShards(driver(joiner, ViewFixture.peer(joiner, 0)), 100));
+  }
+
+  @Test
   void aRebuildDoesNotWaitForASafeBlock() {
     MigrationDriver driver = afterAMigrationThatIsNotSafe();
     run(driver, 3_700);
