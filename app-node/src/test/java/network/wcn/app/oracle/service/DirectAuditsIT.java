@@ -3,10 +3,12 @@ package network.wcn.app.oracle.service;
 import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -27,9 +30,11 @@ import network.wcn.domain.api.Api;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.RoundRules;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
@@ -47,6 +52,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.TestTier;
+import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AutoClose;
@@ -80,6 +86,7 @@ class DirectAuditsIT {
   private volatile Function<Operation, Optional<StorageResponse>> victimAnswers =
       _ -> Optional.empty();
   private boolean isOpen;
+  private volatile Duration oracleClockOffset = Duration.ZERO;
   @AutoClose private final RpcTransport transport = LocalNetwork.transport(LocalNetwork.CLIENT);
 
   @AutoClose
@@ -91,7 +98,7 @@ class DirectAuditsIT {
           transport,
           new ListedNodes(transport, Optional.empty(), Ticker.system()),
           SETTINGS,
-          WallClock.system(),
+          () -> WallClock.system().unixMicros() + TimeUnit.MICROSECONDS.convert(oracleClockOffset),
           Ticker.system(),
           () -> isOpen,
           Metrics.none());
@@ -165,6 +172,48 @@ class DirectAuditsIT {
         assertThat(round(network.view())).contains(TestNetwork.operator(VICTIM));
       }
     }
+  }
+
+  @Test
+  void probesThatEveryHonestOperatorRefusesCostNoUptime(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    try (LocalNetwork network = start(directory)) {
+      ClusterView view = network.view();
+      await().until(() -> round(view).size() == 5);
+
+      revokeNamespace(network, ATTACKER);
+      List<Integer> afterRevocation = upInCountedRounds(view);
+      oracleClockOffset = Duration.ofSeconds(-20);
+      List<Integer> withWrongClock = upInCountedRounds(network.view());
+
+      assertAll(
+          () -> assertThat(afterRevocation).as("after a revocation").containsOnly(5),
+          () -> assertThat(withWrongClock).as("with a wrong clock").containsOnly(5));
+    }
+  }
+
+  private static void revokeNamespace(LocalNetwork network, int slot) {
+    OperatorId id = TestNetwork.operator(slot);
+    var withoutClients = new NodeOperator(id, "revoker", network.view().nodes(slot), List.of());
+    Bytes data = new OperatorDataCodec(LocalNetwork.CLUSTER_KEY).encode(withoutClients);
+    network.call(id, new ContractCall.UpdateNodeOperatorData(id, data));
+    int version = network.view().version().intValueExact();
+    await()
+        .until(() ->
+            IntStream.range(0, 5)
+                .allMatch(node -> network.metric(node, "wcn_node_cluster_version") >= version));
+  }
+
+  /** Runs six rounds, and returns how many operators are up in each that is not discarded. */
+  private List<Integer> upInCountedRounds(ClusterView view) throws InterruptedException {
+    List<Integer> up = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      Sampler.Round round = auditor.round(view, 0);
+      if (RoundRules.afterRound(Duration.ZERO, SETTINGS.timeout(), round.answers()).isEmpty()) {
+        up.add(round.latencyMicros().size());
+      }
+    }
+    return up;
   }
 
   private void refuseReadsOfEarlierWrites(Predicate<Namespace> namespaces) {

@@ -43,6 +43,14 @@ public record AuditScope(ClusterView view, boolean isOpen) {
   }
 
   /**
+   * Returns the kind for all records of a round. If honest operators must refuse it, as after a
+   * revoked grant, then all do, and the round is discarded.
+   */
+  public Kind kindOfRound(long number) {
+    return kinds().get(Math.floorMod(number, kinds().size()));
+  }
+
+  /**
    * Returns whether fields of maps are audited too. Any operator can clear an unsigned map, and at
    * a database of 0.7.0 also a verified one.
    */

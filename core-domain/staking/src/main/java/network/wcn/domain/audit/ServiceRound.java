@@ -55,6 +55,19 @@ public record ServiceRound(Map<Integer, Service> bySlot) {
             .count();
   }
 
+  /**
+   * Returns how many operators show that the oracle's probes could be passed. If a database has
+   * failed, only other databases show that: coordinators also serve an oracle whose clock or view
+   * is wrong.
+   */
+  public int witnesses() {
+    return count(Storage.FAILED) == 0 ? answers() : count(Storage.SERVED);
+  }
+
+  private int count(Storage result) {
+    return (int) bySlot.values().stream().filter(service -> service.storage == result).count();
+  }
+
   private boolean haveMostCoordinated() {
     return 2 * bySlot.values().stream().filter(Service::hasCoordinated).count() > bySlot.size();
   }

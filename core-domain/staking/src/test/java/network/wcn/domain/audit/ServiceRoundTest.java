@@ -52,6 +52,15 @@ class ServiceRoundTest {
   }
 
   @Test
+  void onlyDatabasesAreWitnessesAgainstADatabase() {
+    Service notAsked = new Service(Storage.NOT_ASKED, true, ALL_FIVE);
+
+    assertThat(new ServiceRound(Map.of(0, NO_DATABASE, 1, notAsked, 2, HONEST)).witnesses())
+        .isEqualTo(1);
+    assertThat(new ServiceRound(Map.of(0, notAsked, 1, notAsked)).witnesses()).isEqualTo(2);
+  }
+
+  @Test
   void aCoordinatorIsExcusedIfHalfOfAllHaveFailed() {
     assertThat(isFirstUp(NO_CLIENTS, NO_CLIENTS, NO_CLIENTS, HONEST, HONEST, HONEST)).isTrue();
   }

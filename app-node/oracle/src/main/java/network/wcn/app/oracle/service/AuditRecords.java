@@ -1,6 +1,5 @@
 package network.wcn.app.oracle.service;
 
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -69,9 +68,7 @@ final class AuditRecords {
   }
 
   /** Returns the record for an audit, or empty if the operator holds no shard. */
-  Optional<Planned> plan(AuditScope scope, Namespace granted, int slot) {
-    List<AuditScope.Kind> kinds = scope.kinds();
-    AuditScope.Kind kind = kinds.get(random.nextInt(kinds.size()));
+  Optional<Planned> plan(AuditScope scope, AuditScope.Kind kind, Namespace granted, int slot) {
     Namespace namespace =
         switch (kind) {
           case GRANTED -> granted;

@@ -51,6 +51,7 @@ final class Auditor implements AutoCloseable {
   private final Metrics metrics;
   private Optional<ClusterView> lastView = Optional.empty();
   private Set<Integer> forwarders = Set.of();
+  private long roundCount;
 
   /**
    * @param isOpen whether anybody may become an operator
@@ -91,6 +92,7 @@ final class Auditor implements AutoCloseable {
     var round =
         new OperatorVisit.Round(
             scope,
+            scope.kindOfRound(roundCount++),
             records,
             namespaces.choose(view).orElseThrow(),
             forwarders,
@@ -176,7 +178,7 @@ final class Auditor implements AutoCloseable {
         audits.put(operator, tally);
       }
     });
-    return new Sampler.Round(up, service.answers(), audits);
+    return new Sampler.Round(up, service.witnesses(), audits);
   }
 
   private static OperatorId idAt(ClusterView view, int slot) {

@@ -62,6 +62,7 @@ final class OperatorVisit {
    */
   record Round(
       AuditScope scope,
+      AuditScope.Kind kind,
       AuditRecords records,
       Namespace namespace,
       Set<Integer> forwarders,
@@ -78,7 +79,7 @@ final class OperatorVisit {
     }
 
     Optional<AuditRecords.Planned> plan(int slot) {
-      return records.plan(scope, namespace, slot);
+      return records.plan(scope, kind, namespace, slot);
     }
 
     void countCall(String call, boolean isAnswered) {

@@ -41,7 +41,7 @@ final class Sampler {
    * What one round has found.
    *
    * @param latencyMicros the round trip of each operator that is up
-   * @param answers how many operators answered at all
+   * @param answers how many operators have shown that the probes could be passed
    */
   record Round(
       Map<OperatorId, Long> latencyMicros, int answers, Map<OperatorId, AuditTally> audits) {
@@ -124,7 +124,7 @@ final class Sampler {
           case OVERRUN -> "the oracle itself was paused or overloaded";
           case TOO_FEW_ANSWERS ->
               answers
-                  + " operators answered; does the cluster list SECRET_KEY as a client, and does UDP get through?";
+                  + " operators answered; does the cluster list SECRET_KEY as a client without a storage quota, is this clock right, and does UDP get through?";
         };
     skip(reason);
   }
