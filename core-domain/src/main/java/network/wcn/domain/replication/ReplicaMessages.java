@@ -63,7 +63,8 @@ public final class ReplicaMessages {
               new Operation.GetExp(key),
               keyspaceVersion,
               new RequestTrailer.Ballot(ballot, Optional.of(log)));
-
+      case ReplicaRequest.Decide(var write, long now) ->
+          message(write, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
       case ReplicaRequest.ListKeys(var list, long now) ->
           message(list, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
       case ReplicaRequest.ReadKey(var selection, var detail, long now) ->
@@ -131,7 +132,8 @@ public final class ReplicaMessages {
               .map(
                   plain -> new ReplicaRequest.Repair(write.recordKey(), withHeader(plain, header)));
       case Operation.Write write -> Optional.of(new ReplicaRequest.Write(write, trailer != null));
-
+      case Operation.CompareAndSet write when trailer instanceof RequestTrailer.Read read ->
+          Optional.of(new ReplicaRequest.Decide(write, read.nowUnixSeconds()));
       case Operation.ListKeys list when trailer instanceof RequestTrailer.Read read ->
           Optional.of(new ReplicaRequest.ListKeys(list, read.nowUnixSeconds()));
       case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.Read read ->

@@ -63,6 +63,13 @@ public sealed interface ReplicaRequest {
   record Accept(RecordKey key, RecordVersion ballot, Bytes log) implements Paxos {}
 
   /**
+   * Asks a record's only replica to run a whole compare-and-set.
+   *
+   * @param nowUnixSeconds the coordinator's time
+   */
+  record Decide(Operation.CompareAndSet operation, long nowUnixSeconds) implements ReplicaRequest {}
+
+  /**
    * Lists a page of keys.
    *
    * @param nowUnixSeconds the coordinator's time

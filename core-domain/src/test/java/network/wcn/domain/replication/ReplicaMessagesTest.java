@@ -41,6 +41,7 @@ class ReplicaMessagesTest {
         new ReplicaRequest.Repair(KEY, StoredRecord.tombstone(VERSION)),
         new ReplicaRequest.Prepare(KEY, VERSION),
         new ReplicaRequest.Accept(KEY, VERSION, Bytes.utf8("log")),
+        new ReplicaRequest.Decide(CONDITIONAL, 7),
         new ReplicaRequest.ListKeys(
             new Operation.ListKeys(Namespace.SHARED, Bytes.empty(), new ShardId(0), 10), 7));
   }

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
@@ -70,6 +71,9 @@ final class RecordAttacks {
     return List.of(
         repair,
         new ReplicaRequest.Write(repair.asWrite(), /* allowsLongLifetime= */ true),
+        new ReplicaRequest.Decide(
+            new Operation.Conditional(repair.asWrite(), Condition.ABSENT, 1),
+            version.unixSeconds()),
         new ReplicaRequest.CommitKey(
             new MapKey(key.namespace(), key.key()),
             KeyLog.ballotFrom(version),

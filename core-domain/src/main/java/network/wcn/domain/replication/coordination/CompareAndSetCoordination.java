@@ -102,6 +102,11 @@ final class CompareAndSetCoordination extends Proposer {
   }
 
   @Override
+  Optional<ReplicaRequest> localRequest() {
+    return request.map(operation -> new ReplicaRequest.Decide(operation, context.nowUnixSeconds()));
+  }
+
+  @Override
   ReplicaRequest prepareRequest() {
     return new ReplicaRequest.Prepare(write.recordKey(), ballot());
   }

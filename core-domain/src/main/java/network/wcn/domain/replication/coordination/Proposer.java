@@ -31,8 +31,8 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  * <p>The proposer collects promises from a quorum, lets the subclass examine them, and has a quorum
  * accept the proposal, which is then <em>chosen</em>. Writes that a quorum lacks are committed
  * afterwards. When a higher ballot interferes, the proposer backs off and starts again. It also
- * waits while another client has the {@link Turn}. If there is only one replica, an update of a key
- * first asks it to run all steps itself.
+ * waits while another client has the {@link Turn}. If there is only one replica, that replica is
+ * first asked to run all steps itself.
  *
  * <p>The invariant is that chosen logs form a single chain. Each proposal is derived from the
  * accepted log with the highest ballot in a quorum of promises, and that quorum overlaps the quorum
@@ -137,10 +137,10 @@ abstract sealed class Proposer extends ParentCoordination
     this.jitterSeed = jitterSeed;
   }
 
-  /** Returns the request that lets a key's only replica decide by itself, or empty if it cannot. */
-  Optional<ReplicaRequest> localRequest() {
-    return Optional.empty();
-  }
+  /**
+   * Returns the request that lets a record's only replica decide by itself, or empty if it cannot.
+   */
+  abstract Optional<ReplicaRequest> localRequest();
 
   abstract ReplicaRequest prepareRequest();
 

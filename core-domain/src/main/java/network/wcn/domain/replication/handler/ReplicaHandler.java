@@ -21,6 +21,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.paxos.Acceptor;
 import network.wcn.domain.replication.paxos.KeyAcceptor;
+import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.replication.paxos.LocalKeyDecision;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.FieldSummaries;
@@ -49,7 +50,7 @@ public record ReplicaHandler(
     Optional<ReplicaRequest> request = ReplicaMessages.fromWire(message);
     return request.isPresent()
         ? handle(request.get(), clockUnixMillis)
-        : new ReplicaStep.Respond(StorageResponse.of(Refusal.Kind.DECLINED.refusal()));
+        : new ReplicaStep.Respond(StorageResponse.of(LocalDecision.DECLINED));
   }
 
   private ReplicaStep handle(ReplicaRequest request, long clockUnixMillis) {
@@ -63,7 +64,9 @@ public record ReplicaHandler(
       case ReplicaRequest.Repair(var key, var record) -> merge(request, key, record);
       case ReplicaRequest.Paxos paxos ->
           new ReplicaStep.CommitGuarded(request, new Acceptor(paxos, reads, clockUnixMillis));
-
+      case ReplicaRequest.Decide(var operation, long now) ->
+          new ReplicaStep.CommitGuarded(
+              request, new LocalDecision(operation, reads, now, clockUnixMillis));
       case ReplicaRequest.ReadKey read -> new ReplicaStep.ReadKey(read, reads);
       case ReplicaRequest.KeyPaxos paxos ->
           new ReplicaStep.CommitGuarded(request, new KeyAcceptor(paxos, reads, clockUnixMillis));
@@ -106,7 +109,7 @@ public record ReplicaHandler(
       case ReplicaRequest.Read unused -> Optional.empty();
       case ReplicaRequest.ReadKey unused -> Optional.empty();
       case ReplicaRequest.ScanFields unused -> Optional.empty();
-
+      case ReplicaRequest.Decide unused -> Optional.empty();
       case ReplicaRequest.ListKeys unused -> Optional.empty();
     };
   }

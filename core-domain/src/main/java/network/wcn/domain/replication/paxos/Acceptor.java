@@ -121,7 +121,7 @@ public record Acceptor(ReplicaRequest.Paxos request, StorageReads database, long
    * field whose map may have expired it is never settled, so that the coordinator reads the field
    * together with the current header.
    */
-  private static LogStatus statusOfKeyLog(
+  static LogStatus statusOfKeyLog(
       RecordKey record, Function<RecordKey, Optional<StoredRecord>> stored, long nowUnixSeconds) {
     MapKey map = new MapKey(record.namespace(), record.key());
     LogStatus status =

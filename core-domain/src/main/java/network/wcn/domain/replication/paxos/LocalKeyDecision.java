@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Function;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
@@ -20,10 +19,8 @@ import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
 /**
- * An atomic update at a key's only replica: prepare, accept and commit in one batch. It stores the
- * same state as a {@link KeyAcceptor} would, so coordinators can run ballots concurrently, as they
- * do when the network grows. It declines whatever needs a coordinator, which then runs the rounds
- * itself.
+ * An atomic update at a key's only replica: prepare, accept and commit in one batch. Like a {@link
+ * LocalDecision}, it declines whatever needs a coordinator.
  *
  * @param nowUnixSeconds the coordinator's time
  * @param clockUnixMillis the database's time
@@ -36,7 +33,7 @@ public record LocalKeyDecision(
     long clockUnixMillis)
     implements GuardedWrite {
   private static final Result UNDECIDED =
-      new Result(Map.of(), StorageResponse.of(Refusal.Kind.DECLINED.refusal()));
+      new Result(Map.of(), StorageResponse.of(LocalDecision.DECLINED));
 
   @Override
   public long sizeBytes() {

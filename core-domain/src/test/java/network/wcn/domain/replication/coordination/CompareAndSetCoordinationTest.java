@@ -282,11 +282,28 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
-  void aSingleReplicaDecidesEachRequestOnce() {
+  void aSingleReplicaDecidesInOneCallAndBallotsFindItsDecision() {
     replicas.isSingle = true;
     assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(1, replicas.calls);
+    replicas.declines = true;
     assertEquals(Outcome.APPLIED, outcomeOf(1));
     assertEquals(Outcome.CONFLICT, outcomeOf(2));
+  }
+
+  @Test
+  void aLocalDecisionOutbidsABallotThatIsUnderWay() {
+    replicas.isSingle = true;
+    replicas.declines = true;
+    replicas.isLost =
+        ask -> {
+          if (isAccept(ask) && replicas.declines) {
+            replicas.declines = false;
+            assertEquals(Outcome.APPLIED, outcomeOf(1));
+          }
+          return false;
+        };
+    assertEquals(Outcome.CONFLICT, outcomeOf(9));
   }
 
   @Test

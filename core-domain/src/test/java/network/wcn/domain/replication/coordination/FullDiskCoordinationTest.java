@@ -1,8 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -89,13 +89,13 @@ class FullDiskCoordinationTest {
 
   @ParameterizedTest
   @EnumSource(names = "ALL_WRITES", mode = EnumSource.Mode.EXCLUDE)
-  void theOnlyReplicaRefusesANewValue(Level level) {
+  void theOnlyReplicaRefusesANewValueInOneCall(Level level) {
     replicas.isSingle = true;
     fill(5, level);
 
     assertEquals(Refusal.diskFull(), replicas.refusalOf(set("new", SOON, Condition.ABSENT)));
-    assertThat(replicas.stores.getFirst().keySet())
-        .allMatch(key -> key.namespace().equals(Namespace.OF_BALLOTS));
+    assertEquals(1, replicas.calls);
+    assertEquals(Map.of(), replicas.stores.getFirst());
   }
 
   @ParameterizedTest

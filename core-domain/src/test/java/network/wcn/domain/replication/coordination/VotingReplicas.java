@@ -39,12 +39,14 @@ import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
+import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
@@ -83,6 +85,9 @@ final class VotingReplicas implements RepairBudget {
 
   /** Whether the first holds every shard alone. */
   boolean isSingle;
+
+  /** Whether it makes no local decisions, like 0.5.0. */
+  boolean declines;
 
   void store(RecordKey key, StoredRecord record, int... replicas) {
     IntStream.of(replicas)
@@ -163,6 +168,8 @@ final class VotingReplicas implements RepairBudget {
             new FieldSummaries(),
             () -> Long.MAX_VALUE);
     return switch (handler.handle(request, clockMillis)) {
+      case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
+          StorageResponse.of(LocalDecision.DECLINED);
       case ReplicaStep.CommitGuarded(_, var write) ->
           commit(replica, write.decide(handler.reads().records()::read));
       case ReplicaStep.Commit(_, var key, var record) ->

@@ -199,18 +199,18 @@ class DatabaseServiceTest {
   }
 
   @Test
-  void aCompareAndSetThatAnEarlierCoordinatorPassesOnIsDeclined() {
+  void theOnlyReplicaDeletesConditionallyOnAFullDisk() {
+    ask(SET);
+    level = DiskBudget.Level.DELETES_OF_STORED_VALUES;
     var delete =
         new Operation.Conditional(
             new Operation.Del(NAMESPACE, KEY, Samples.LATER),
             new Condition(VERSION, Optional.empty()),
             1);
 
-    var trailer = new RequestTrailer.Read(RequestTrailer.Detail.FULL, NOW_SECONDS);
+    ask(ReplicaMessages.toWire(new ReplicaRequest.Decide(delete, NOW_SECONDS), 0));
 
-    assertEquals(
-        StorageResponse.of(Refusal.Kind.DECLINED.refusal()),
-        ask(new StorageRequest(delete, OptionalLong.of(0), Optional.of(trailer))));
+    assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), ask(GET));
   }
 
   /** Otherwise it could see a key as expired whose TTL that update removes. */
