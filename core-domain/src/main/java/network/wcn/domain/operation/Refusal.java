@@ -69,6 +69,9 @@ public record Refusal(Code code, Optional<String> message) {
     TTL_NOTES_RETIRED(
         INVALID_PREFIX
             + "the network has finalized release 0.8.0, so hashes need a gateway of 0.7.0 or later"),
+    /** The request or the stored map needs a format that the node has not seen finalized. */
+    NODE_IS_BEHIND(
+        NETWORK_PREFIX + "this node has not learned yet that release 0.8.0 is finalized"),
     /** Any other refusal. */
     OTHER("");
 

@@ -15,7 +15,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.gateway.request.ErrorReplyException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -180,7 +179,7 @@ public final class LegacyHashTtl {
     try {
       finishWrite(store.records().pipeline(), names, hashExpiration);
     } catch (OperationException e) {
-      if (e.refusal().equals(Optional.of(FormatSwitch.NODE_IS_BEHIND))) {
+      if (e.refusal().equals(Optional.of(Refusal.Kind.NODE_IS_BEHIND.refusal()))) {
         throw overtaken();
       }
       // An error would make the client repeat a write, such as an increment, that was applied.

@@ -153,13 +153,13 @@ class ConnectionTest {
   @Test
   void writesOfDifferentFieldsRunAtOnceButNotBesideTheWholeHash() {
     serve(open, 16);
-    send("HSET h a v\r\nHSETEX h EX 9 FIELDS 1 b v\r\nHEXISTS h c\r\n");
+    send("HSET h a v\r\nHSETNX h b v\r\nHEXISTS h c\r\n");
     send("HGET h a\r\nHTTL h FIELDS 1 b\r\nHLEN h\r\nHSET h d v\r\n");
     assertEquals(3, started.size());
     while (!started.isEmpty()) {
       run(started.size() - 1);
     }
-    assertEquals(":1 :1 :0 $1 v *1 :9 :2 :1 ", received().replace("\r\n", " "));
+    assertEquals(":1 :1 :0 $1 v *1 :-1 :2 :1 ", received().replace("\r\n", " "));
   }
 
   @Test

@@ -22,9 +22,6 @@ public final class FormatSwitch {
   /** The upper 16 bits of a sequence number count the formats that the client relies on. */
   private static final long FIRST_SEQUENCE_WITH_HEADER_TTLS = 1L << 48;
 
-  public static final Refusal NODE_IS_BEHIND =
-      Refusal.network("this node has not learned yet that release 0.8.0 is finalized");
-
   private FormatSwitch() {}
 
   /**
@@ -45,7 +42,7 @@ public final class FormatSwitch {
     if (operation instanceof Operation.UpdateKey update
         && reliesOnHeaderTtls(update)
         && !releases.hasHeaderTtls()) {
-      return Optional.of(NODE_IS_BEHIND);
+      return Optional.of(Refusal.Kind.NODE_IS_BEHIND.refusal());
     }
     return usesTtlNote(operation) && releases.hasHeaderTtls()
         ? Optional.of(Refusal.Kind.TTL_NOTES_RETIRED.refusal())

@@ -5,10 +5,10 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 
 /**
  * Reads a {@linkplain MapTtl TTL note} at a node that knows of no finalized release 0.8.0, and
@@ -51,7 +51,7 @@ final class NoteReadCoordination extends ParentCoordination {
     if (response instanceof StorageResponse.Refused) {
       calls.answer(response);
     } else if (headerRead.mapState().isFormat2()) {
-      refuse(FormatSwitch.NODE_IS_BEHIND);
+      refuse(Refusal.Kind.NODE_IS_BEHIND.refusal());
     } else {
       mayUseNote = true;
       note.ifPresent(calls::answer);

@@ -8,10 +8,10 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
 import org.junit.jupiter.api.Test;
@@ -51,6 +51,6 @@ class NoteReadCoordinationTest {
     assertThat(
             hash.replicas.run(
                 READ_NOTE, _ -> Coordination.of(READ_NOTE, context, hash.replicas.view)))
-        .isEqualTo(StorageResponse.of(FormatSwitch.NODE_IS_BEHIND));
+        .isEqualTo(StorageResponse.of(Refusal.Kind.NODE_IS_BEHIND.refusal()));
   }
 }
