@@ -218,7 +218,7 @@ final class SimulatedFullRepair {
             node.peer,
             other,
             /* isPrivate= */ false,
-            /* isReachable= */ _ -> true,
+            caller -> world.network.canCall(other, caller),
             peerNode.clock.unixSeconds())
         .<RepairReply>map(RepairReply.Failed::new)
         .orElseGet(() -> peerNode.database().gc.serve(request, leaseClock));
