@@ -60,11 +60,12 @@ public final class FormatSwitch {
   /**
    * Returns whether a gateway without atomic keys has sent this. It asks for the expiration of a
    * hash's note before it changes a TTL or stores a field. Atomic updates only get and delete
-   * notes.
+   * notes. A write of a note passes, because a command that stops there may have stored it already,
+   * and would leave it different from the fields.
    */
   public static boolean usesTtlNote(Operation operation) {
-    return (operation instanceof Operation.GetExp || operation instanceof Operation.Set)
-        && ((Operation.OfRecord) operation).recordKey() instanceof RecordKey.Single
+    return operation instanceof Operation.GetExp read
+        && read.recordKey() instanceof RecordKey.Single
         && !operation.namespace().isVerified()
         && MapTtl.mapOfNote(operation.key()).isPresent();
   }

@@ -9,6 +9,7 @@ import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.release.NetworkReleases;
@@ -42,6 +43,15 @@ class FormatSwitchTest {
         .contains(Refusal.Kind.TTL_NOTES_RETIRED.refusal());
     assertThat(LegacyTtl.readOf(MAP).parts())
         .allMatch(part -> FormatSwitch.refusalOf(part, AFTER).isEmpty());
+  }
+
+  @Test
+  void aCommandThatHasReadItsNoteMayStillWriteIt() {
+    Operation write =
+        new Operation.Set(
+            LegacyTtl.noteOf(MAP), Bytes.empty(), new Expiration(60), new RecordVersion(1));
+
+    assertThat(FormatSwitch.refusalOf(write, AFTER)).isEmpty();
   }
 
   @Test
