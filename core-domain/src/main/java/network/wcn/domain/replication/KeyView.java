@@ -37,7 +37,7 @@ public record KeyView(
     long skippedHash) {
   /**
    * A record that has expired so recently can still be live for a replica whose clock is behind, or
-   * for a pending update. No update stays pending for longer, because its coordinator times out.
+   * for a pending update. No coordinator works on an update for longer, because it times out.
    */
   public static final long JUST_EXPIRED_SECONDS = 10;
 

@@ -27,6 +27,7 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.paxos.DecisionLog;
 import network.wcn.domain.replication.paxos.ReplicaTime;
 import network.wcn.domain.replication.quorum.ReadPlan;
 
@@ -167,7 +168,7 @@ final class KeyReadCoordination extends ParentCoordination {
             .min()
             .orElseThrow();
     if (agreeing.values().stream().anyMatch(KeyReadCoordination::mayHavePendingUpdate)
-        && hasJustExpired(digest, now)) {
+        && hasRecentlyExpired(digest, now)) {
       return false;
     }
     KeyView view = replyWithValues.get().metadata.view();
@@ -210,7 +211,8 @@ final class KeyReadCoordination extends ParentCoordination {
     return log.hasOpenBallot() || log.holds() == LogStatus.Holds.NONE;
   }
 
-  private static boolean hasJustExpired(KeyView view, long nowUnixMillis) {
+  /** An update that a crash has interrupted can be completed for as long as its log lives. */
+  private static boolean hasRecentlyExpired(KeyView view, long nowUnixMillis) {
     if (view.skippedHash() != 0) {
       return true;
     }
@@ -225,7 +227,7 @@ final class KeyReadCoordination extends ParentCoordination {
             Stream.of(MapHeader.of(view.header()).expiration()))
         .flatMap(Function.identity())
         .mapToLong(expiration -> nowUnixMillis - expiration.unixMillis())
-        .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < KeyView.JUST_EXPIRED_SECONDS * 1_000);
+        .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < DecisionLog.LIFETIME_SECONDS * 1_000);
   }
 
   private void failOrScheduleRetry() {

@@ -525,4 +525,15 @@ class HeaderTtlTest {
     assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(own);
     assertThat(hash.hget("f0").orElseThrow().value().toUtf8()).isEqualTo("plain");
   }
+
+  @Test
+  void aReadMinutesAfterTheExpiryCompletesAnInterruptedRenewal() {
+    fillAndExpireIn(1);
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.CommitKey;
+    boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9_000))));
+    replicas.stop();
+    replicas.now += 600;
+
+    assertThat(hash.read(MapDraft::exists)).isTrue();
+  }
 }
