@@ -38,7 +38,11 @@ final class MixedBugs {
                   39,
                   "SimulatedDatabase",
                   ".filter(this::isTakenOver)",
-                  ".map(r -> isTakenOver(r) ? r : new ExportedRecord(r.key, StoredRecord.tombstone(r.record.header().version())))")
+                  "")
+              .with(
+                  "RecordRepair",
+                  "isDisputed(key, own, merged)",
+                  "merged.isLive(nowUnixSeconds) && isDisputed(key, own, merged)")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "fullRepairSpreadsAStaleValueOfTheReference",

@@ -54,6 +54,7 @@ import network.wcn.simulator.world.World;
  * @param settings settings under which the bug often shows
  * @param kind the simulation that detects it
  * @param hazards what a run with commands needs to detect it
+ * @param companions further changes, if a second rule would hide the bug
  */
 record SeededBug(
     String name,
@@ -63,7 +64,8 @@ record SeededBug(
     String broken,
     SimulationSettings settings,
     World.Kind kind,
-    Set<Hazard> hazards) {
+    Set<Hazard> hazards,
+    List<SeededBug> companions) {
   private static final int MAX_SEEDS = 1_000;
 
   SeededBug(
@@ -74,17 +76,24 @@ record SeededBug(
       String broken,
       SimulationSettings settings,
       World.Kind kind) {
-    this(name, seed, file, line, broken, settings, kind, Set.of());
+    this(name, seed, file, line, broken, settings, kind, Set.of(), List.of());
   }
 
   /** Returns the same bug, to be searched for under a hazard. */
   SeededBug under(Hazard hazard) {
-    return new SeededBug(name, seed, file, line, broken, settings, kind, Set.of(hazard));
+    return new SeededBug(
+        name, seed, file, line, broken, settings, kind, Set.of(hazard), companions);
   }
 
   /** Returns the same bug with other settings. */
   SeededBug in(SimulationSettings other) {
-    return new SeededBug(name, seed, file, line, broken, other, kind, hazards);
+    return new SeededBug(name, seed, file, line, broken, other, kind, hazards, companions);
+  }
+
+  /** Returns the same bug with a change in a second class. */
+  SeededBug with(String otherFile, String otherLine, String otherBroken) {
+    SeededBug other = new SeededBug(name, seed, otherFile, otherLine, otherBroken, settings, kind);
+    return new SeededBug(name, seed, file, line, broken, settings, kind, hazards, List.of(other));
   }
 
   /** Runs a seed with this bug's settings, on the unchanged code. */
@@ -187,6 +196,9 @@ record SeededBug(
       JavaFileObject changed = new ChangedSource(file, changedSource(sources.project()));
       if (!compiler.getTask(errors, classes, null, options, null, List.of(changed)).call()) {
         throw new IllegalStateException(name + " does not compile: " + errors);
+      }
+      for (SeededBug other : companions) {
+        classes.byName.putAll(other.compile(sources));
       }
       return classes.byName;
     }
