@@ -29,7 +29,7 @@ final class KeySpaceCommand extends CommandGroup {
       name = "add",
       description = {
         KeySpaceRegistration.ADD,
-        "All clients get access to the child network, because a gateway may serve the namespace to a user. Repeat the command after adding a client, or after replacing the key space's machines."
+        "All clients get access to the child network, because a gateway may serve the namespace to a user. Repeat the command after adding a client, or after replacing the child network's machines."
       })
   void add(
       @Mixin DirectoryOptions options,
