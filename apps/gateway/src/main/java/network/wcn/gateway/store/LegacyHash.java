@@ -174,6 +174,8 @@ public final class LegacyHash implements Hash {
   /** Copies all fields with their TTLs into an empty hash. */
   void copyTo(LegacyHash other) {
     content.forEachPage(page -> Store.forEach(page, entry -> copy(entry, other)));
+    // Nodes refuse this read if the target has a header, beside which its note would not count.
+    Expiration _ = other.ttl().read();
     other.ttl().setNote(store.records().pipeline(), ttl().read());
   }
 
