@@ -42,7 +42,8 @@ public final class ReferenceRecords {
 
   /**
    * Returns whether {@code other} shows that {@code copy} has its one version from a TTL change.
-   * Releases before 0.8.0 have taken such copies from the reference, and left no origin that lasts.
+   * Releases before 0.8.0 have taken such copies from the reference, and their {@link
+   * ReferenceOrigin} has expired after a day.
    */
   public static boolean hasVersionOfTtlChange(RecordHeader copy, RecordHeader other) {
     boolean isNoPlainDelete =

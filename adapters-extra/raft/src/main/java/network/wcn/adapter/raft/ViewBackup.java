@@ -38,7 +38,8 @@ public record ViewBackup(OperatorId network, ContractView view) {
 
   /**
    * Returns the file from which the machines of a new or restored network start. If that network is
-   * finalized, earlier releases refuse the file, because no peer could refuse them yet.
+   * finalized, earlier releases refuse the file. At the first start, no running peer can keep them
+   * out.
    */
   public Bytes encodeAsGenesis() {
     ReleaseFence fence = new ReleaseFence(ReleaseSettings.in(view.settings()).finalized());

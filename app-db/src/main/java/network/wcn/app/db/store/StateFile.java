@@ -9,7 +9,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A small file beside a database, which has to go on serving if the file cannot be saved. */
+/** A small file in a database's directory. The database keeps serving if it cannot be saved. */
 record StateFile(Path directory, String name) {
 
   private static final Logger log = LoggerFactory.getLogger(StateFile.class);

@@ -96,9 +96,7 @@ final class StoreGate {
     });
   }
 
-  /**
-   * Waits until no exclusive work runs, where other calls would fail, and then runs {@code call}.
-   */
+  /** Runs {@code call}. During a reopen or a restore, it waits instead of failing. */
   void runWhenOpen(Runnable call) {
     lock.readLock().lock();
     try {

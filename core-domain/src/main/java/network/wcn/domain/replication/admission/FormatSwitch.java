@@ -60,8 +60,8 @@ public final class FormatSwitch {
   /**
    * Returns whether a gateway without atomic keys has sent this. It asks for the expiration of a
    * hash's note before it changes a TTL or stores a field. Atomic updates only get and delete
-   * notes. A write of a note passes, because a command that stops there may have stored it already,
-   * and would leave it different from the fields.
+   * notes. Writes of notes are not refused: a refused retry could end a command whose first attempt
+   * has stored the note, before the fields have its TTL.
    */
   public static boolean usesTtlNote(Operation operation) {
     return operation instanceof Operation.GetExp read
