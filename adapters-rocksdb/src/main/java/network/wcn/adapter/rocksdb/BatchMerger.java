@@ -19,12 +19,14 @@ final class BatchMerger implements AutoCloseable {
   static final int MAX_KEY_BYTES = 8 << 20;
 
   private final Rows rows;
+  private final RowsForUpdate stored;
   private final ParallelLookups lookups;
   private final VersionBounds bounds;
 
-  BatchMerger(Rows rows, Predicate<RowKey> needsDisk, VersionBounds bounds) {
+  BatchMerger(Rows rows, RowsForUpdate stored, Predicate<RowKey> needsDisk, VersionBounds bounds) {
     this.rows = rows;
-    this.lookups = new ParallelLookups(rows, needsDisk);
+    this.stored = stored;
+    this.lookups = new ParallelLookups(stored, needsDisk);
     this.bounds = bounds;
   }
 
@@ -35,7 +37,9 @@ final class BatchMerger implements AutoCloseable {
     BitSet newest = bounds.beginBatch(merges, keys);
     List<RowKey> toLookUp = new ArrayList<>();
     for (int i = newest.nextClearBit(0); i < keys.size(); i = newest.nextClearBit(i + 1)) {
-      toLookUp.add(keys.get(i));
+      if (!stored.isKept(keys.get(i))) {
+        toLookUp.add(keys.get(i));
+      }
     }
     MergeBatch<RowKey> merged = new MergeBatch<>(lookups.prefetch(toLookUp));
     List<MergeResult> results = new ArrayList<>(merges.size());

@@ -55,6 +55,7 @@ public final class RocksRecordStore implements CopyableStore {
   private final RocksOptions options;
   private final Rows rows;
   private final Rows cachedRows;
+  private final RowsForUpdate rowsForUpdate;
   private final BatchMerger merger;
   private final Optional<RecordReader> cached = Optional.of(new CachedRecords());
   private final RocksMetrics metrics;
@@ -76,7 +77,8 @@ public final class RocksRecordStore implements CopyableStore {
     options = open.options();
     rows = new Rows(database, options.point(), open.families());
     cachedRows = new Rows(database, options.cached(), open.families());
-    merger = new BatchMerger(rows, cachedRows::needsDisk, bounds);
+    rowsForUpdate = new RowsForUpdate(rows);
+    merger = new BatchMerger(rows, rowsForUpdate, cachedRows::needsDisk, bounds);
     metrics = new RocksMetrics(open, rows);
     files = new TableFiles(database, rows);
     space = new CompactionSpace(open, metrics);
@@ -152,6 +154,7 @@ public final class RocksRecordStore implements CopyableStore {
             }
             return result;
           } finally {
+            rowsForUpdate.clear();
             writing.unlock();
           }
         });
@@ -176,6 +179,21 @@ public final class RocksRecordStore implements CopyableStore {
   public Optional<StoredRecord> read(RecordKey key) {
     RowKey row = RowKey.of(key);
     return whileOpen("reading a record", () -> rows.read(row));
+  }
+
+  @Override
+  public Optional<StoredRecord> readForUpdate(RecordKey key) {
+    RowKey row = RowKey.of(key);
+    return whileOpen(
+        "reading a record",
+        () -> {
+          writing.lock();
+          try {
+            return rowsForUpdate.readAndKeep(row);
+          } finally {
+            writing.unlock();
+          }
+        });
   }
 
   @Override

@@ -40,6 +40,14 @@ public interface RecordStore extends RecordReader, AutoCloseable {
   }
 
   /**
+   * Like {@link #read}, for a record that the next batch may change. An engine may keep the result,
+   * so that {@link #apply} need not look it up again. This may wait for a running write.
+   */
+  default Optional<StoredRecord> readForUpdate(RecordKey key) {
+    return read(key);
+  }
+
+  /**
    * Merges records, in this order, into what is stored.
    *
    * <p>All of the batch is on stable storage when this returns; a crash leaves all of it or none.

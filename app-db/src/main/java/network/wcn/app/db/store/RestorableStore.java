@@ -93,6 +93,11 @@ public final class RestorableStore implements CopyableStore {
   }
 
   @Override
+  public Optional<StoredRecord> readForUpdate(RecordKey key) {
+    return gate.timed("a read", () -> files.current().readForUpdate(key));
+  }
+
+  @Override
   public Optional<RecordHeader> readHeader(RecordKey key) {
     return gate.timed("a read", () -> files.current().readHeader(key));
   }

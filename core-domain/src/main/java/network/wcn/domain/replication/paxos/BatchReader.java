@@ -38,7 +38,9 @@ record BatchReader(
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
     NavigableSet<Bytes> pending = new TreeSet<>(FieldOrder.INSTANCE);
     for (RecordKey key : changed) {
-      if (key instanceof RecordKey.Field field && field.map().equals(map)) {
+      if (key instanceof RecordKey.Field field
+          && field.key().equals(map.key())
+          && field.namespace().equals(map.namespace())) {
         pending.add(field.field());
       }
     }

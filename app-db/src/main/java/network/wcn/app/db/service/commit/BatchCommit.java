@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -67,7 +66,7 @@ final class BatchCommit {
   private void commit(List<PendingWrite> batch, DiskBudget.Level level) {
     List<PendingWrite> accepted = new ArrayList<>(batch.size());
     List<Merge> merges = new ArrayList<>(batch.size());
-    Map<RecordKey, Optional<StoredRecord>> decided = new HashMap<>();
+    Map<RecordKey, StoredRecord> decided = new HashMap<>();
     for (PendingWrite pending : batch) {
       if (pending.deadline().hasPassed(ticker)) {
         pending.refuse(Refusal.network("the deadline passed before the write began"));
@@ -124,19 +123,18 @@ final class BatchCommit {
   /**
    * Evaluates a guarded write against the stored records, and returns it as plain merges.
    *
-   * @param decided the records that earlier guarded writes of this batch have changed
+   * @param decided what earlier guarded writes of this batch write. It is merged with a stored
+   *     record only if a later write reads that record
    */
   private PendingWrite decide(
       PendingWrite pending,
       PendingWrite.Guarded guarded,
       DiskBudget.Level level,
-      Map<RecordKey, Optional<StoredRecord>> decided) {
+      Map<RecordKey, StoredRecord> decided) {
     // Only changed records stay in memory until the end of the batch.
     Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
-    Function<RecordKey, Optional<StoredRecord>> stored =
-        key ->
-            Objects.requireNonNullElseGet(
-                decided.get(key), () -> read.computeIfAbsent(key, store::read));
+    Function<RecordKey, Optional<StoredRecord>> lookUp = key -> readWith(decided, key);
+    Function<RecordKey, Optional<StoredRecord>> stored = key -> read.computeIfAbsent(key, lookUp);
     GuardedWrite.Result requested = guarded.write().decide(stored, decided.keySet());
     requested.incoming().values().forEach(this::confirmClock);
     GuardedWrite.Result result =
@@ -147,7 +145,7 @@ final class BatchCommit {
     result
         .incoming()
         .forEach((key, incoming) -> {
-          decided.put(key, Optional.of(stored.apply(key).map(incoming::merge).orElse(incoming)));
+          decided.merge(key, incoming, StoredRecord::merge);
           merges.add(new Merge(key, incoming));
         });
     return pending.resolvedTo(
@@ -155,6 +153,12 @@ final class BatchCommit {
         failure ->
             failure.ifPresentOrElse(
                 pending::refuse, () -> guarded.answer().accept(result.response())));
+  }
+
+  private Optional<StoredRecord> readWith(Map<RecordKey, StoredRecord> decided, RecordKey key) {
+    Optional<StoredRecord> stored = store.readForUpdate(key);
+    StoredRecord incoming = decided.get(key);
+    return incoming == null ? stored : Optional.of(stored.map(incoming::merge).orElse(incoming));
   }
 
   /**
@@ -186,8 +190,9 @@ final class BatchCommit {
     StoreException.Kind kind = failure instanceof StoreException fault ? fault.kind() : null;
     Optional<DiskBudget.Level> stricter = level.stricter();
     if (kind == StoreException.Kind.CORRUPT && callers.size() > 1) {
-      // Retry each write alone, so that only writes to the corrupt record fail.
-      callers.forEach(caller -> apply(caller.merges(), List.of(caller), level));
+      // Retry each write alone, so that only writes to the corrupt record fail. Decide it again,
+      // because it may have seen the result of a write that fails.
+      callers.forEach(caller -> commit(List.of(caller.submitted()), level));
     } else if (kind == StoreException.Kind.DISK_FULL && stricter.isPresent()) {
       // The disk is fuller than measured, but may still take the deletes of this batch.
       commit(callers.stream().map(PendingWrite::submitted).toList(), stricter.get());
