@@ -27,7 +27,7 @@ import network.wcn.port.time.Ticker;
  * DiskAdmission} decides which records are written. Only the thread of the {@link GroupCommitter}
  * uses it.
  */
-final class BatchCommit {
+final class BatchCommit implements AutoCloseable {
 
   private final RecordStore store;
   private final Function<List<Merge>, List<MergeResult>> writer;
@@ -35,6 +35,7 @@ final class BatchCommit {
   private final EngineGcTime gcTime;
   private final Metrics.Summary batchSizes;
   private final Ticker ticker;
+  private final Responder responder = new Responder();
 
   BatchCommit(
       RecordStore store,
@@ -83,7 +84,7 @@ final class BatchCommit {
     }
     accepted.forEach(pending -> merges.addAll(pending.merges()));
     if (merges.isEmpty()) {
-      accepted.forEach(pending -> pending.answer(Optional.empty()));
+      responder.respond(accepted.size(), () -> answer(accepted, List.of()));
     } else {
       batchSizes.observe(merges.size());
       apply(merges, accepted, level);
@@ -177,6 +178,10 @@ final class BatchCommit {
       retryOrRefuse(callers, level, failure);
       return;
     }
+    responder.respond(callers.size(), () -> answer(callers, results));
+  }
+
+  private static void answer(List<PendingWrite> callers, List<MergeResult> results) {
     int first = 0;
     for (PendingWrite caller : callers) {
       int end = first + caller.merges().size();
@@ -209,5 +214,10 @@ final class BatchCommit {
       }
     }
     return Optional.empty();
+  }
+
+  @Override
+  public void close() {
+    responder.close();
   }
 }

@@ -24,9 +24,9 @@ import network.wcn.port.time.Ticker;
  * Commits the writes of many callers in batches, so that they share one fsync (group commit).
  *
  * <p>One platform thread takes all queued records (up to 512 or 8 MiB), writes them as one batch,
- * and then answers their callers. So batches grow with the load, and a single write does not wait.
- * That thread is the store's only writer, so it also evaluates each {@link GuardedWrite} against
- * the stored records.
+ * and then lets the {@link Responder} answer their callers. So batches grow with the load, and a
+ * single write does not wait. That thread is the store's only writer, so it also evaluates each
+ * {@link GuardedWrite} against the stored records.
  */
 public final class GroupCommitter implements AutoCloseable {
 
@@ -119,7 +119,7 @@ public final class GroupCommitter implements AutoCloseable {
   }
 
   private void commitUntilClosed() {
-    try {
+    try (batches) {
       for (List<PendingWrite> batch = queue.takeBatch();
           !batch.isEmpty();
           batch = queue.takeBatch()) {

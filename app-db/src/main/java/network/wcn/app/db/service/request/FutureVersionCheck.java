@@ -17,7 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies {@link FutureVersions} to committed writes. Used only by the committer's thread.
+ * Applies {@link FutureVersions} to committed writes. Not thread-safe: the committer answers one
+ * write at a time.
  *
  * <p>To notice that the clock was set back across a restart, it keeps the latest time of any write
  * in a file, as decimal Unix seconds. The file is not synced. If it is lost, versions that are more

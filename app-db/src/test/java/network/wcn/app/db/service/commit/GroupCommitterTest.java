@@ -130,6 +130,35 @@ class GroupCommitterTest {
   }
 
   @Test
+  void theNextBatchIsWrittenWhileALargeOneIsAnsweredAndIsAnsweredAfterIt() {
+    GroupCommitter committer = committer(100, MUCH);
+    holdTheGate(committer);
+    CompletableFuture<Boolean> wasStoredFirst = new CompletableFuture<>();
+    CompletableFuture<Boolean> mayContinue = new CompletableFuture<>();
+    for (int i = 0; i < Responder.MIN_CALLERS_FOR_THREAD; i++) {
+      committer.submit(
+          Samples.write("k", "v"),
+          Samples.soon(),
+          _ -> {
+            wasStoredFirst.complete(stored.read(Samples.key("k")).isPresent());
+            mayContinue.join();
+          });
+    }
+    store.openGate();
+
+    CompletableFuture<Optional<Refusal>> next;
+    try {
+      assertTrue(wasStoredFirst.join());
+      next = submit(committer, Samples.write("next", "v"));
+      await().until(() -> stored.read(Samples.key("next")).isPresent());
+      assertFalse(next.isDone());
+    } finally {
+      mayContinue.complete(true);
+    }
+    assertMerged(next);
+  }
+
+  @Test
   void aBatchHasAtMost512Merges() {
     GroupCommitter committer = committer(2000, MUCH);
     holdTheGate(committer);
