@@ -3,6 +3,7 @@ package network.wcn.app.db.service.commit;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import network.wcn.port.thread.FatalErrors;
 
 /**
  * Answers the callers of synced batches, one batch at a time and in order. Only the thread of the
@@ -25,7 +26,7 @@ final class Responder implements AutoCloseable {
     if (callerCount < MIN_CALLERS_FOR_THREAD) {
       answers.run();
     } else {
-      previous = CompletableFuture.runAsync(answers, thread);
+      previous = CompletableFuture.runAsync(FatalErrors.reporting(answers), thread);
     }
   }
 
