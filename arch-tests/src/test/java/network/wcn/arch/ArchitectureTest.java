@@ -217,6 +217,7 @@ class ArchitectureTest {
               "network.wcn.domain.overload",
               "network.wcn.wire.encryption",
               "network.wcn.wire.identity",
+              "network.wcn.port.http",
               "network.wcn.port.metrics",
               "network.wcn.port.thread",
               "network.wcn.port.time",

@@ -7,7 +7,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +16,7 @@ import network.wcn.app.base.environment.SystemTrust;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Base58;
+import network.wcn.port.http.HttpCalls;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.WallClock;
 import network.wcn.relay.delivery.Delivery;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A client of WalletConnect's push server or a compatible one: {@code POST /clients/<client>},
- * signed with Ed25519. A call is repeated once if its connection fails, with the same message ID.
+ * signed with Ed25519. A call is repeated once if its connection breaks, with the same message ID.
  * If it fails otherwise, its message stays in the mailbox.
  */
 public final class PushServer implements Notifier, AutoCloseable {
@@ -52,7 +52,7 @@ public final class PushServer implements Notifier, AutoCloseable {
   private final PushSettings settings;
   private final WallClock clock;
   private final Metrics metrics;
-  private final HttpClient http;
+  private final HttpCalls http;
   private final Semaphore callPermits = new Semaphore(MAX_IN_FLIGHT, /* fair= */ true);
   private final Semaphore freeBytes = new Semaphore(MAX_PENDING_BYTES);
   private final AtomicLong lastWarnedInterval = new AtomicLong(-1);
@@ -63,10 +63,14 @@ public final class PushServer implements Notifier, AutoCloseable {
     this.metrics = metrics;
     SystemTrust.install();
     this.http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+        new HttpCalls(
+            HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(TIMEOUT)
+                .build(),
+            HttpResponse.BodyHandlers.limiting(
+                HttpResponse.BodyHandlers.ofString(), MAX_REPLY_BYTES),
+            TIMEOUT);
   }
 
   @Override
@@ -102,7 +106,7 @@ public final class PushServer implements Notifier, AutoCloseable {
 
   private void call(ClientId client, Delivery delivery) throws InterruptedException {
     try {
-      PushOutcome outcome = exchange(request(client, delivery), /* mayRepeat= */ true);
+      PushOutcome outcome = exchange(request(client, delivery));
       outcome.problem().ifPresent(this::warn);
       count(outcome.label());
     } finally {
@@ -110,25 +114,14 @@ public final class PushServer implements Notifier, AutoCloseable {
     }
   }
 
-  private PushOutcome exchange(HttpRequest request, boolean mayRepeat) throws InterruptedException {
-    CompletableFuture<HttpResponse<String>> reply =
-        http.sendAsync(
-            request,
-            HttpResponse.BodyHandlers.limiting(
-                HttpResponse.BodyHandlers.ofString(), MAX_REPLY_BYTES));
+  private PushOutcome exchange(HttpRequest request) throws InterruptedException {
     try {
-      // A request's own timeout would not cover the body.
-      HttpResponse<String> response = reply.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      HttpResponse<String> response = http.sendIdempotent(request);
       return PushOutcome.of(response.statusCode(), response.body());
     } catch (ExecutionException e) {
-      // The JDK never repeats a POST, even if the server has just closed an idle connection.
-      return mayRepeat
-          ? exchange(request, /* mayRepeat= */ false)
-          : PushOutcome.failed(String.valueOf(e.getCause()));
+      return PushOutcome.failed(String.valueOf(e.getCause()));
     } catch (TimeoutException _) {
       return PushOutcome.failed("no reply within " + TIMEOUT.toSeconds() + " s");
-    } finally {
-      reply.cancel(true);
     }
   }
 
