@@ -11,10 +11,8 @@ public sealed interface ViewEvidence {
    */
   boolean confirms(ContractView ownView, int slot);
 
-  /** Returns a recent view that no reorganisation will undo, if one is known. */
-  default Optional<ContractView> safe() {
-    return Optional.empty();
-  }
+  /** Returns a view that no reorganisation will undo, if one is known. */
+  Optional<ContractView> safe();
 
   /** The view in a current block, or according to the voters. */
   record FromChain(ContractView current, Optional<ContractView> safe) implements ViewEvidence {
@@ -30,9 +28,15 @@ public sealed interface ViewEvidence {
   }
 
   /** One view from each other operator that answered. A majority of all the others must agree. */
-  record FromOperators(List<ContractView> views) implements ViewEvidence {
+  record FromOperators(List<ContractView> views, Optional<ContractView> safe)
+      implements ViewEvidence {
     public FromOperators {
       views = List.copyOf(views);
+    }
+
+    /** Creates the evidence of a node that cannot read the chain at all. */
+    public FromOperators(List<ContractView> views) {
+      this(views, Optional.empty());
     }
 
     @Override

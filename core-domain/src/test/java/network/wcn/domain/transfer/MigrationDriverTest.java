@@ -925,6 +925,18 @@ class MigrationDriverTest {
   }
 
   @Test
+  void anIdleChainNeedsAFinalViewAndTheOtherOperators() {
+    MigrationDriver driver = afterAMigrationThatIsNotSafe();
+    ContractView ended = ledger.view();
+
+    evidence = () -> new ViewEvidence.FromOperators(List.of(), Optional.of(ended));
+    assertFalse(dropsShards(driver, 3_700));
+    evidence =
+        () -> new ViewEvidence.FromOperators(Collections.nCopies(5, ended), Optional.of(ended));
+    assertTrue(dropsShards(driver, 100));
+  }
+
+  @Test
   void theNextMigrationDoesNotClearShardsThatAReorganisationCouldGiveBack() {
     MigrationDriver driver = afterAMigrationThatIsNotSafe();
     ContractView ended = ledger.view();

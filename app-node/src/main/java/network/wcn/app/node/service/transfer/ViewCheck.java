@@ -38,7 +38,9 @@ final class ViewCheck {
           .setCause(e)
           .log("The chain cannot confirm the view; asking the other operators");
     }
-    return new ViewEvidence.FromOperators(List.copyOf(otherOperators.get()));
+    // A final block stays final, so an idle chain or a stalled provider can still show one.
+    Optional<ContractView> safe = safeView();
+    return new ViewEvidence.FromOperators(List.copyOf(otherOperators.get()), safe);
   }
 
   private Optional<ContractView> safeView() {
