@@ -15,6 +15,7 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
@@ -88,7 +89,6 @@ class AuditorIT {
 
   @Test
   void anOutageAndTheWritesMissedInItCostUptimeAndNoAudit() throws InterruptedException {
-    assertThat(Auditor.canAudit(LocalNetwork.CLIENT.peerId(), view)).isTrue();
     auditUntilAllHaveAnswered();
 
     network.stop("db" + OUT);
@@ -153,7 +153,7 @@ class AuditorIT {
   }
 
   private Sampler.Round round() throws InterruptedException {
-    Sampler.Round round = auditor.round(view, 0);
+    Sampler.Round round = auditor.round(view, new Namespace(TestNetwork.operator(0), 0), 0);
     round.audits().forEach((operator, tally) -> audits.merge(operator, tally, AuditTally::plus));
     return round;
   }

@@ -5,6 +5,7 @@ import static network.wcn.app.oracle.service.ForwardedAudits.proxy;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
@@ -27,7 +28,7 @@ import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
 
 /** Modifies a real node so that a test sees, and may answer, the operations for its database. */
-final class CheatingNode {
+public final class CheatingNode {
   private final Function<Operation, Optional<StorageResponse>> answers;
 
   /**
@@ -48,6 +49,16 @@ final class CheatingNode {
             : Optional.empty());
   }
 
+  /** Serves every operation, and shows the writes to {@code watcher}, which must not block. */
+  public static CheatingNode watchingWrites(Consumer<Operation.Set> watcher) {
+    return new CheatingNode(operation -> {
+      if (operation instanceof Operation.Set write) {
+        watcher.accept(write);
+      }
+      return Optional.empty();
+    });
+  }
+
   /** Returns the answer of a database that holds {@code tombstone} or nothing. */
   static StorageResponse missing(Optional<StoredRecord> tombstone) {
     return new StorageResponse.Succeeded(
@@ -56,7 +67,7 @@ final class CheatingNode {
             new ReplicaMetadata.OfRecord(tombstone.map(StoredRecord::header), Optional.empty())));
   }
 
-  RpcTransport around(RpcTransport real) {
+  public RpcTransport around(RpcTransport real) {
     return proxy(
         RpcTransport.class,
         (_, method, arguments) ->

@@ -28,6 +28,7 @@ import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.OracleAccess;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.RoundRules;
@@ -41,9 +42,6 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
-import network.wcn.domain.replication.ReplicaMessages;
-import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
@@ -54,7 +52,6 @@ import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.TestTier;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.ReleaseSettings;
-import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -179,6 +176,7 @@ class DirectAuditsIT {
       throws IOException, InterruptedException {
     try (LocalNetwork network = start(directory)) {
       ClusterView view = network.view();
+      connectWhileUnlisted(network, view);
       await().until(() -> round(view).size() == 5);
 
       revokeNamespace(network, ATTACKER);
@@ -190,6 +188,14 @@ class DirectAuditsIT {
           () -> assertThat(afterRevocation).as("after a revocation").containsOnly(5),
           () -> assertThat(withWrongClock).as("with a wrong clock").containsOnly(5));
     }
+  }
+
+  /** Lets the oracle connect before the nodes know its grants, as when they learn of them late. */
+  private void connectWhileUnlisted(LocalNetwork network, ClusterView view) {
+    IntStream.range(0, 5).forEach(slot -> revokeNamespace(network, slot));
+    String refusals = "wcn_node_direct_refusals{reason=\"NAMESPACE\"}";
+    await().until(() -> round(view).isEmpty() && network.metric(VICTIM, refusals) > 0);
+    IntStream.range(0, 5).forEach(slot -> network.list(slot, view.nodes(slot)));
   }
 
   private static void revokeNamespace(LocalNetwork network, int slot) {
@@ -208,7 +214,7 @@ class DirectAuditsIT {
   private List<Integer> upInCountedRounds(ClusterView view) throws InterruptedException {
     List<Integer> up = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
-      Sampler.Round round = auditor.round(view, 0);
+      Sampler.Round round = auditor.round(view, granted(view), 0);
       if (RoundRules.afterRound(Duration.ZERO, SETTINGS.timeout(), round.answers()).isEmpty()) {
         up.add(round.latencyMicros().size());
       }
@@ -249,15 +255,7 @@ class DirectAuditsIT {
                 NetworkReleases.NONE.finalizing(new Release(0, 8, 0)))));
     network.modifyNode(
         VICTIM, new CheatingNode(operation -> victimAnswers.apply(operation))::around);
-    network.modifyNode(
-        ATTACKER,
-        new CheatingNode(operation -> {
-          if (operation instanceof Operation.Set write) {
-            seenByAttacker.add(write);
-          }
-          return Optional.empty();
-        })
-            ::around);
+    network.modifyNode(ATTACKER, CheatingNode.watchingWrites(seenByAttacker::add)::around);
     return network;
   }
 
@@ -267,18 +265,10 @@ class DirectAuditsIT {
     await().until(() -> round(view).size() == 5);
     RpcLink victim = attacker.dial(network.node(VICTIM, Api.REPLICA), LocalNetwork.PATIENT);
     assertThat(victim.awaitOpen(TestNetwork.soon())).isTrue();
-    int sent = 0;
+    var attacks = new RecordAttacks(victim);
     while (IntStream.range(0, 5).anyMatch(slot -> tally(slot).answered() < AUDITS)) {
       while (!seenByAttacker.isEmpty()) {
-        List<ReplicaRequest> attacks = RecordAttacks.on(seenByAttacker.remove());
-        for (int i = 0; i < 3; i++) {
-          StorageRequest attack = ReplicaMessages.toWire(attacks.get(sent++ % attacks.size()), 0);
-          Bytes _ =
-              victim.callAndWait(
-                  StorageCodec.method(attack.operation()),
-                  StorageCodec.encodeRequest(attack),
-                  TestNetwork.soon());
-        }
+        attacks.attack(seenByAttacker.remove());
       }
       assertThat(round(view)).contains(TestNetwork.operator(VICTIM));
     }
@@ -291,9 +281,13 @@ class DirectAuditsIT {
 
   /** Runs a round, and returns who is up. */
   private Set<OperatorId> round(ClusterView view) throws InterruptedException {
-    Sampler.Round round = auditor.round(view, 0);
+    Sampler.Round round = auditor.round(view, granted(view), 0);
     round.audits().forEach((operator, tally) -> tallies.merge(operator, tally, AuditTally::plus));
     return round.latencyMicros().keySet();
+  }
+
+  private static Namespace granted(ClusterView view) {
+    return OracleAccess.startingAt(LocalNetwork.CLIENT.peerId(), 0).namespace(view).orElseThrow();
   }
 
   private AuditTally tally(int slot) {

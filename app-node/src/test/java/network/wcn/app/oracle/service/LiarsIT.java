@@ -23,9 +23,11 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.OracleAccess;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NetworkSettings;
@@ -192,12 +194,16 @@ class LiarsIT {
                 Ticker.system(),
                 () -> false,
                 Metrics.none())) {
+      OracleAccess access = OracleAccess.startingAt(LocalNetwork.CLIENT.peerId(), 0);
       for (int round = 0; !audits.keySet().containsAll(honest); round++) {
         OperatorEntry changed = entry(0, network.view().nodes(0), round % 2);
         network.call(
             changed.id(), new ContractCall.UpdateNodeOperatorData(changed.id(), changed.data()));
+        access =
+            access.after(
+                new ContractEvent.NodeOperatorUpdated(0, changed, network.view().version()), round);
         auditor
-            .round(network.view(), 0)
+            .round(network.view(), access.namespace(network.view()).orElseThrow(), 0)
             .audits()
             .forEach((operator, tally) -> audits.merge(operator, tally, AuditTally::plus));
       }

@@ -37,7 +37,9 @@ public final class RoundRules {
      * Too few operators answered. A single answer may come from the oracle's own machine while its
      * uplink is down.
      */
-    TOO_FEW_ANSWERS
+    TOO_FEW_ANSWERS,
+    /** The contract changed around the round, so honest nodes may have refused its probes. */
+    CONTRACT_CHANGED
   }
 
   /**
@@ -66,6 +68,21 @@ public final class RoundRules {
       return Optional.of(Drop.OVERRUN);
     }
     return answers < MIN_ANSWERS ? Optional.of(Drop.TOO_FEW_ANSWERS) : Optional.empty();
+  }
+
+  /**
+   * Returns why a round in which an operator was down does not count, if so. Such a round waits
+   * until the oracle knows every change that a node could have known.
+   *
+   * @param overdueSeconds how much longer than planned the round has waited for a read of the chain
+   * @param hasAccessChanged whether something that the probes depend on has changed around the
+   *     round
+   */
+  public static Optional<Drop> afterWait(long overdueSeconds, boolean hasAccessChanged) {
+    if (overdueSeconds > MAX_TARGET_AGE_SECONDS) {
+      return Optional.of(Drop.OLD_TARGETS);
+    }
+    return hasAccessChanged ? Optional.of(Drop.CONTRACT_CHANGED) : Optional.empty();
   }
 
   /**

@@ -16,13 +16,11 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.domain.audit.Audit;
-import network.wcn.domain.audit.AuditNamespaces;
 import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.audit.ServiceRound;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.port.metrics.Metrics;
@@ -40,7 +38,6 @@ import network.wcn.port.time.WallClock;
  */
 final class Auditor implements AutoCloseable {
   private final OperatorCalls calls;
-  private final AuditNamespaces namespaces;
   private final ProbeSettings settings;
   private final WallClock clock;
   private final Ticker ticker;
@@ -65,7 +62,6 @@ final class Auditor implements AutoCloseable {
       BooleanSupplier isOpen,
       Metrics metrics) {
     this.calls = new OperatorCalls(transport, nodes, settings.secretKey().peerId(), clock, ticker);
-    this.namespaces = new AuditNamespaces(settings.secretKey().peerId());
     this.settings = settings;
     this.clock = clock;
     this.ticker = ticker;
@@ -74,27 +70,22 @@ final class Auditor implements AutoCloseable {
     this.metrics = metrics;
   }
 
-  /** Returns whether the cluster gives {@code oracle} a namespace. */
-  static boolean canAudit(PeerId oracle, ClusterView view) {
-    return new AuditNamespaces(oracle).choose(view).isPresent();
-  }
-
   /**
    * Runs one round, within the probe timeout.
    *
-   * @param view a view in which the oracle {@linkplain #canAudit can audit}
+   * @param granted a namespace that {@code view} gives the oracle
    * @param time the Unix seconds under which failures are recorded
    */
-  Sampler.Round round(ClusterView view, long time) throws InterruptedException {
+  Sampler.Round round(ClusterView view, Namespace granted, long time) throws InterruptedException {
     var scope = new AuditScope(view, isOpen.getAsBoolean());
     calls.follow(scope);
-    carryAuditsInto(scope);
+    carryAuditsInto(scope, granted);
     var round =
         new OperatorVisit.Round(
             scope,
             scope.kindOfRound(roundCount++),
             records,
-            namespaces.choose(view).orElseThrow(),
+            granted,
             forwarders,
             Deadline.after(ticker, settings.timeout().dividedBy(2)),
             Deadline.after(ticker, settings.timeout()),
@@ -132,7 +123,7 @@ final class Auditor implements AutoCloseable {
         idAt(view, slot), _ -> new PriorityQueue<>(Comparator.comparingLong(Audit::dueAt)));
   }
 
-  private void carryAuditsInto(AuditScope scope) {
+  private void carryAuditsInto(AuditScope scope, Namespace granted) {
     ClusterView view = scope.view();
     ClusterView before = lastView.orElse(view);
     lastView = Optional.of(view);
@@ -146,17 +137,22 @@ final class Auditor implements AutoCloseable {
         audit
             .successor(before, view, oldSlot)
             .or(() -> ownSlot)
-            .filter(_ -> mayRead(scope, audit.write().namespace()))
+            .filter(_ -> mayRead(scope, audit, granted))
             .ifPresent(
                 slot -> audit.carriedInto(view, slot, now).ifPresent(auditsOf(view, slot)::add));
       }
     });
   }
 
-  private boolean mayRead(AuditScope scope, Namespace namespace) {
+  /**
+   * A former granter can make nodes refuse reads of its namespace, so those must not cost uptime.
+   */
+  private boolean mayRead(AuditScope scope, Audit audit, Namespace granted) {
+    Namespace namespace = audit.write().namespace();
     AuditScope.Kind kind = records.kindOf(namespace);
     return kind == AuditScope.Kind.GRANTED
         ? scope.view().mayUse(settings.secretKey().peerId(), namespace)
+            && (namespace.equals(granted) || !audit.mustBeAnswered())
         : scope.kinds().contains(kind);
   }
 
@@ -165,7 +161,6 @@ final class Auditor implements AutoCloseable {
         new ServiceRound(
             results.entrySet().stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().service())));
-    namespaces.onRound(service);
     Map<OperatorId, Long> up = new HashMap<>();
     Map<OperatorId, AuditTally> audits = new HashMap<>();
     results.forEach((slot, result) -> {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.audit.AuditScope;
+import network.wcn.domain.direct.DirectRefusal;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -55,6 +58,12 @@ final class OperatorCalls implements AutoCloseable {
   private final Ticker ticker;
   private final LinkPool<NodeApi> links;
 
+  /**
+   * A node that did not know the oracle when it connected refuses that connection for good, so it
+   * is replaced.
+   */
+  private final Set<NodeApi> unauthorized = ConcurrentHashMap.newKeySet();
+
   /** One API of one node. */
   private record NodeApi(NodeEndpoint node, Api api) {}
 
@@ -94,13 +103,17 @@ final class OperatorCalls implements AutoCloseable {
     if (scope.kinds().contains(AuditScope.Kind.PRIVATE)) {
       apis.add(Api.AUTH);
     }
-    links.keep(
+    List<NodeApi> all =
         view.operators().stream()
             .flatMap(Optional::stream)
             .flatMap(operator -> operator.nodes().stream())
             .filter(node -> node.primaryPort() > 0)
             .flatMap(node -> apis.stream().map(api -> new NodeApi(node, api)))
-            .toList());
+            .toList();
+    Set<NodeApi> replaced = Set.copyOf(unauthorized);
+    unauthorized.removeAll(replaced);
+    links.keep(all.stream().filter(each -> !replaced.contains(each)).toList());
+    links.keep(all);
   }
 
   /** Opens the private namespace of {@code owner} on a direct route, if its node can be reached. */
@@ -185,8 +198,12 @@ final class OperatorCalls implements AutoCloseable {
     try {
       Bytes answer =
           route.link.callAndWait(method, encode(view, route, operation, trailer), deadline);
-      return StorageCodec.decodeResponse(method, answer)
-              instanceof StorageResponse.Succeeded succeeded
+      StorageResponse response = StorageCodec.decodeResponse(method, answer);
+      if (route.isDirect()
+          && response.equals(StorageResponse.of(DirectRefusal.NAMESPACE.refusal()))) {
+        unauthorized.add(new NodeApi(route.node, Api.DIRECT));
+      }
+      return response instanceof StorageResponse.Succeeded succeeded
           ? Optional.of(succeeded)
           : Optional.empty();
     } catch (LinkException | MalformedMessageException _) {

@@ -26,6 +26,7 @@ import network.wcn.app.oracle.wiring.OracleAdapters;
 import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.Backoff;
 import network.wcn.domain.audit.AuditScope;
+import network.wcn.domain.audit.OracleAccess;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.membership.ClusterView;
@@ -61,6 +62,7 @@ public final class OracleServer {
   /** Short, because reading a test chain is free and a user is waiting for its next epoch. */
   private static final Duration TEST_CHAIN_READ_INTERVAL = Duration.ofSeconds(2);
 
+  private static final long TEST_CHAIN_PROPAGATION_SECONDS = 3;
   private static final Duration USAGE_INTERVAL = Duration.ofMinutes(1);
   private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -84,6 +86,7 @@ public final class OracleServer {
   /** How far a test chain's clock is ahead of the system clock. */
   private final AtomicLong clockOffsetSeconds = new AtomicLong();
 
+  private final AccessTracker access;
   private volatile boolean isOpen;
   private volatile long nextEpochToReport;
   private volatile long lastSampleNanos = ticker.nanos();
@@ -98,6 +101,7 @@ public final class OracleServer {
   public OracleServer(OracleSettings settings, ProbeSettings probeSettings) {
     this.settings = settings;
     this.probeSettings = probeSettings;
+    this.access = new AccessTracker(probeSettings.secretKey().peerId(), this::now);
   }
 
   /**
@@ -118,6 +122,7 @@ public final class OracleServer {
       contracts = OracleAdapters.incentives(settings, metrics);
       lifecycle.onClose("contracts", contracts);
       store.bind(contracts.chainId(), settings.rewards());
+      lifecycle.onClose("events", cluster.subscribe(access));
       readChain(contracts, cluster);
     } catch (ChainException e) {
       throw new StartException("Failed to read the contracts", e);
@@ -148,8 +153,13 @@ public final class OracleServer {
     // closed links would be recorded as downtime.
     Sampler sampler =
         new Sampler(
-            (view, now) -> auditOrProbe(auditor, probe, view, now),
+            (view, granted, now) ->
+                granted.isPresent()
+                    ? auditor.round(view, granted.get(), now)
+                    : probeAsNode(probe, view),
             probeSettings.timeout(),
+            access,
+            propagationSeconds(),
             store,
             ticker,
             metrics);
@@ -164,6 +174,13 @@ public final class OracleServer {
               return READ_INTERVAL;
             }));
     startLoop(lifecycle, "sampler", () -> sample(sampler, key));
+    startLoop(
+        lifecycle,
+        "verdicts",
+        () -> {
+          sampler.settle(targets.get().orElseThrow().readAt());
+          return REPORT_INTERVAL;
+        });
     UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
     startLoop(
         lifecycle,
@@ -245,23 +262,18 @@ public final class OracleServer {
   }
 
   private boolean canAudit(ClusterView view) {
-    return Auditor.canAudit(probeSettings.secretKey().peerId(), view);
+    return access.current().namespace(view).isPresent();
   }
 
-  private Sampler.Round auditOrProbe(
-      Auditor auditor, OperatorProbe probe, ClusterView view, long now)
+  private Sampler.Round probeAsNode(OperatorProbe probe, ClusterView view)
       throws InterruptedException {
-    if (canAudit(view)) {
-      return auditor.round(view, now);
-    }
     return Sampler.Round.withoutAudits(
         view.isNode(probeSettings.secretKey().peerId()) ? probe.round(view) : Map.of());
   }
 
   private EpochSamples signedSamples(SampleStore store, Epoch epoch) {
-    // A round may still be running, so the samples are complete only up to the previous 15-second
-    // sampling unit.
-    long time = now() - Epoch.UNIT_SECONDS;
+    // Later rounds may still be running, or waiting for the next read of the chain.
+    long time = now() - Epoch.UNIT_SECONDS - propagationSeconds() - readInterval().toSeconds();
     return SamplesCodec.sign(
         store.samples(epoch), probeSettings.secretKey(), settings.rewards(), time);
   }
@@ -332,6 +344,12 @@ public final class OracleServer {
                 now(),
                 probeSettings.followsChainClock() ? now() : chainTime)));
     return readInterval();
+  }
+
+  private long propagationSeconds() {
+    return probeSettings.followsChainClock()
+        ? TEST_CHAIN_PROPAGATION_SECONDS
+        : OracleAccess.PROPAGATION_SECONDS;
   }
 
   private Duration readInterval() {

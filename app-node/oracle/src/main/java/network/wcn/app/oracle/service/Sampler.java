@@ -6,7 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.audit.OracleAccess;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RoundRules;
@@ -27,7 +31,23 @@ final class Sampler {
   private final Metrics.Counter dropped;
   private final Duration timeout;
   private final Ticker ticker;
+  private final AccessTracker access;
+  private final long propagationSeconds;
+
+  /**
+   * Rounds in which an operator was down, oldest first. No rounds are added while the chain is
+   * unreadable.
+   */
+  private final Queue<Verdicts> waiting = new ConcurrentLinkedQueue<>();
+
   private boolean isWarm;
+
+  /** The results of a round, by registry ID. */
+  private record Verdicts(
+      long time,
+      Optional<OperatorId> granter,
+      Map<Long, OptionalLong> latencyMicros,
+      Map<Long, AuditTally> audits) {}
 
   /**
    * The operators to probe, as read from the chain at {@code readAt}.
@@ -53,10 +73,20 @@ final class Sampler {
   /** Calls all operators of a view. */
   @FunctionalInterface
   interface Probe {
-    Round round(ClusterView view, long now) throws InterruptedException;
+    Round round(ClusterView view, Optional<Namespace> granted, long now)
+        throws InterruptedException;
   }
 
-  Sampler(Probe probe, Duration timeout, SampleStore store, Ticker ticker, Metrics metrics) {
+  Sampler(
+      Probe probe,
+      Duration timeout,
+      AccessTracker access,
+      long propagationSeconds,
+      SampleStore store,
+      Ticker ticker,
+      Metrics metrics) {
+    this.access = access;
+    this.propagationSeconds = propagationSeconds;
     this.timeout = timeout;
     this.ticker = ticker;
     this.probe = probe;
@@ -72,14 +102,16 @@ final class Sampler {
       drop(drop.get(), now - targets.chainTime(), 0);
       return;
     }
+    OracleAccess used = access.current();
+    Optional<Namespace> granted = used.namespace(targets.view());
     if (!isWarm) {
       // Discard the first round as a warm-up: it opens all connections at once, in a JVM
       // that is still slow.
-      Round _ = probe.round(targets.view(), now);
+      Round _ = probe.round(targets.view(), granted, now);
       isWarm = true;
     }
     long startNanos = ticker.nanos();
-    Round seen = probe.round(targets.view(), now);
+    Round seen = probe.round(targets.view(), granted, now);
     drop =
         RoundRules.afterRound(
             Duration.ofNanos(ticker.nanos() - startNanos), timeout, seen.answers());
@@ -93,9 +125,32 @@ final class Sampler {
       Optional.ofNullable(seen.audits().get(operator.clusterAddress()))
           .ifPresent(tally -> audits.put(operator.id(), tally));
     }
-    store.record(now, round, audits);
-    audits.forEach(this::count);
-    round.forEach((id, latency) ->
+    var verdicts = new Verdicts(now, used.granter(targets.view()), round, audits);
+    if (round.containsValue(OptionalLong.empty())) {
+      waiting.add(verdicts);
+    } else {
+      record(verdicts);
+    }
+  }
+
+  /**
+   * Records or discards the rounds that have waited long enough. May run concurrently with {@link
+   * #sample}.
+   */
+  void settle(long chainReadAt) {
+    while (!waiting.isEmpty() && waiting.element().time + propagationSeconds <= chainReadAt) {
+      Verdicts round = waiting.remove();
+      RoundRules.afterWait(
+              chainReadAt - round.time - propagationSeconds,
+              access.current().hasChangedSince(round.time - propagationSeconds, round.granter))
+          .ifPresentOrElse(why -> drop(why, 0, 0), () -> record(round));
+    }
+  }
+
+  private void record(Verdicts round) {
+    store.record(round.time, round.latencyMicros, round.audits);
+    round.audits.forEach(this::count);
+    round.latencyMicros.forEach((id, latency) ->
         metrics
             .counter(
                 "wcn_oracle_units_total",
@@ -121,6 +176,8 @@ final class Sampler {
           case OLD_TARGETS -> "the list of nodes could not be read from the chain for a minute";
           case WRONG_CLOCK ->
               "this machine's clock differs from the chain's by " + clockOffsetSeconds + " s";
+          case CONTRACT_CHANGED ->
+              "the keyspace, the settings or the entry that lists this oracle may just have changed";
           case OVERRUN -> "the oracle itself was paused or overloaded";
           case TOO_FEW_ANSWERS ->
               answers

@@ -2,17 +2,21 @@ package network.wcn.app.oracle.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.wcn.domain.audit.OracleAccess;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.membership.ContractEvent;
+import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
@@ -29,6 +33,13 @@ class SamplerTest {
   private Duration roundTakes = Duration.ofSeconds(5);
   private long nanos;
   private long chainTime = NOW;
+  private long eventTime;
+  private long nextChainRead = NOW + 60;
+  private Runnable afterRound = () -> {};
+
+  /** The operator in slot 4 is the only one that lists this oracle. */
+  private final AccessTracker access =
+      new AccessTracker(TestCluster.view().nodes(4).getFirst().peerId(), () -> eventTime);
 
   /** Returns what is recorded of the operator in slot 0 if those in these slots answer. */
   private OperatorUptime sample(long targetsReadAt, int... slotsUp) throws InterruptedException {
@@ -45,7 +56,7 @@ class SamplerTest {
             1,
             0);
     Sampler.Probe probe =
-        (_, _) -> {
+        (_, _, _) -> {
           nanos += roundTakes.toNanos();
           // While it connects, the oracle always misses the operator in slot 0.
           return Sampler.Round.withoutAudits(
@@ -53,15 +64,69 @@ class SamplerTest {
                   ? Map.of(TestCluster.operator(1), 900L, TestCluster.operator(2), 900L)
                   : answers);
         };
-    Sampler sampler = new Sampler(probe, Duration.ofSeconds(5), store, () -> nanos, Metrics.none());
+    Sampler sampler =
+        new Sampler(
+            probe,
+            Duration.ofSeconds(5),
+            access,
+            OracleAccess.PROPAGATION_SECONDS,
+            store,
+            () -> nanos,
+            Metrics.none());
     var targets =
         new Sampler.Targets(TestCluster.view(), List.of(operator), targetsReadAt, chainTime);
     sampler.sample(targets, NOW);
+    sampler.settle(NOW + 59);
+    afterRound.run();
+    sampler.settle(nextChainRead);
     return new OperatorUptime(EPOCH, 7, List.of(store.samples(EPOCH)));
   }
 
   @Test
   void anOperatorThatIsSilentWhileOthersAnswerIsDown() throws InterruptedException {
+    assertThat(sample(NOW, 1, 2).unitsDown()).isOne();
+  }
+
+  private void updateEntry(int slot, long time) {
+    eventTime = time;
+    OperatorEntry unchanged = TestCluster.view().contract().operatorSlots().get(slot).orElseThrow();
+    access.onEvent(new ContractEvent.NodeOperatorUpdated(slot, unchanged, BigInteger.TWO));
+  }
+
+  @Test
+  void aChangeByTheGranterThatANodeLearnsLateCostsNothing() throws InterruptedException {
+    updateEntry(4, NOW - 60);
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
+  void aChangeByTheGranterThatTheOracleLearnsLateCostsNothing() throws InterruptedException {
+    afterRound = () -> updateEntry(4, NOW + 59);
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
+  void missedEventsCostNothing() throws InterruptedException {
+    eventTime = NOW;
+    afterRound = access::onMissedEvents;
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
+  void aRoundBeforeAnOutageOfTheChainCostsNothing() throws InterruptedException {
+    nextChainRead = NOW + 121;
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
+  void neitherAnOldChangeNorItsOwnExcusesAnOperator() throws InterruptedException {
+    updateEntry(4, NOW - 61);
+    updateEntry(0, NOW);
+
     assertThat(sample(NOW, 1, 2).unitsDown()).isOne();
   }
 
