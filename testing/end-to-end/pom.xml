@@ -35,6 +35,13 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
+      <artifactId>wcn-app-node</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>network.wcn</groupId>
       <artifactId>wcn-harness</artifactId>
       <scope>test</scope>
     </dependency>

@@ -2,11 +2,13 @@ package network.wcn.devnet;
 
 import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.adapter.evm.EvmClusterContract;
+import network.wcn.adapter.evm.EvmConnection;
+import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.provider.EvmSettings;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.http.HttpReply;
@@ -23,6 +27,8 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.Tokens;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.open.Exit;
+import network.wcn.domain.open.Standing;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.tck.chain.DevelopmentChain;
@@ -34,7 +40,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * One epoch on a devnet in which four of five operators cheat, each in its own way.
+ * One epoch on a devnet in which operators cheat, each in its own way.
  *
  * <p>The oracle observes a minute or two, and the rest of the week counts as uptime. So operators
  * that are always down lose little here; in a week that is observed they lose everything.
@@ -46,6 +52,8 @@ class CheatingOperatorsIT {
   private static final int DROPS_A_TENTH = 3;
   private static final int BORROWS_NODES = 4;
   private static final int REFUSES_CLIENTS = 5;
+  private static final int ATTACKER = 2;
+  private static final int DROPS_HALF = 3;
   private static final List<Integer> CHEATS =
       List.of(EMPTY, DROPS_A_TENTH, BORROWS_NODES, REFUSES_CLIENTS);
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -75,10 +83,7 @@ class CheatingOperatorsIT {
         CommandRun _ = network.devnet("next-epoch");
         CommandRun _ = network.devnet("kill", "oracle");
         cheat(network);
-        // The chain goes on to an epoch of which the oracle has seen nothing yet.
-        Epoch epoch = new Epoch(rewards(network, HONEST).path("epoch").asLong()).plus(1);
-        DevelopmentChain.moveTo(network.file().chain().port(), epoch.start());
-        startOracle(network);
+        Epoch epoch = observeNextEpoch(network, 100);
 
         await("the oracle notices every cheat")
             .atMost(TIMEOUT)
@@ -112,6 +117,102 @@ class CheatingOperatorsIT {
         servers.forEach(ChildProcess::close);
       }
     }
+  }
+
+  @Tag("audits")
+  @Test
+  void anOpenNetworkSuspendsWhoDropsVerifiedDataAndPaysAVictimInFull(@TempDir Path logs)
+      throws IOException {
+    Path attacked = Files.createFile(logs.resolve("attacked"));
+    try (TestDevnet network = new TestDevnet(directory, "--open")) {
+      try {
+        CommandRun _ = network.devnet("kill", "oracle");
+        dropAndAttack(network, attacked);
+        Epoch epoch = observeNextEpoch(network, 20);
+
+        await("enough attacks")
+            .atMost(TIMEOUT)
+            .pollInterval(Duration.ofSeconds(1))
+            .until(() -> Files.readAllLines(attacked).size(), count -> count >= 300);
+        for (int operator : List.of(HONEST, DROPS_HALF)) {
+          await("enough audits")
+              .atMost(TIMEOUT)
+              .pollInterval(Duration.ofSeconds(5))
+              .until(() -> audits(network, operator, "answered"), count -> count >= 100);
+        }
+        JsonNode tally = rewards(network, DROPS_HALF).at("/operator/audits");
+        System.out.println("The audits of the operator that drops half: " + tally);
+        double expected = tally.path("answered").asInt() / 2.0;
+        assertThat(tally.path("counted").asDouble())
+            .isCloseTo(expected, within(5 * Math.sqrt(expected / 2)));
+        assertThat(audits(network, HONEST, "failed")).isZero();
+        Epoch _ = new DevnetIncentives(network.devnet().network()).nextEpoch(System.out::println);
+
+        assertThat(earned(network, HONEST, epoch)).isEqualTo(Tokens.wei(1_000));
+        assertThat(earned(network, DROPS_HALF, epoch)).isZero();
+        await("the cheat has to go")
+            .atMost(TIMEOUT)
+            .pollInterval(Duration.ofSeconds(1))
+            .until(() -> member(network, DROPS_HALF).exit() == Exit.SUSPENSION);
+        assertThat(member(network, HONEST).exit()).isEqualTo(Exit.NONE);
+      } finally {
+        servers.forEach(ChildProcess::close);
+      }
+    }
+  }
+
+  private void dropAndAttack(TestDevnet network, Path log) throws IOException {
+    // With one node each, every write passes the attacker's.
+    for (int operator = 1; operator <= 5; operator++) {
+      CommandRun _ = network.devnet("kill", operator + "/node-2");
+    }
+    DevnetFile.Server victim = network.file().find(ServerName.node(HONEST, 1)).server();
+    ServerName attacker = ServerName.node(ATTACKER, 1);
+    ServerName database = ServerName.database(DROPS_HALF);
+    replace(
+        network,
+        attacker,
+        "attack",
+        victim.peerId(),
+        String.valueOf(victim.primaryPort()),
+        log.toString());
+    replace(network, database, "forget-verified", "50");
+    await("the cheats serve")
+        .atMost(TIMEOUT)
+        .until(() -> isReady(network, attacker) && isReady(network, database));
+  }
+
+  /** Moves the chain to an epoch of which no oracle has seen anything yet, and starts one. */
+  private Epoch observeNextEpoch(TestDevnet network, int auditsPerRound) throws IOException {
+    Epoch epoch = new Epoch(rewards(network, HONEST).path("epoch").asLong()).plus(1);
+    DevelopmentChain.moveTo(network.file().chain().port(), epoch.start());
+    startOracle(network, auditsPerRound);
+    return epoch;
+  }
+
+  private static Standing member(TestDevnet network, int operator) {
+    DevnetFile file = network.file();
+    OperatorId id = OperatorId.parse(file.operators().get(operator - 1).id());
+    OperatorId rewards =
+        file.findIncentives()
+            .map(DevnetFile.Incentives::rewardsAddress)
+            .map(OperatorId::parse)
+            .orElseThrow();
+    try (EvmConnection chain = DevnetIncentives.connect(file, file.chain().ownerPrivateKey())) {
+      return EvmIncentiveContracts.ofRewards(chain, rewards)
+          .open()
+          .orElseThrow()
+          .roster()
+          .members()
+          .stream()
+          .filter(each -> each.address().equals(id))
+          .findFirst()
+          .orElseThrow();
+    }
+  }
+
+  private static int audits(TestDevnet network, int operator, String figure) {
+    return rewards(network, operator).at("/operator/audits/" + figure).asInt(-1);
   }
 
   private void cheat(TestDevnet network) throws IOException {
@@ -159,14 +260,14 @@ class CheatingOperatorsIT {
   }
 
   /** Starts an oracle that audits often and soon, so that a few rounds find a lost tenth. */
-  private void startOracle(TestDevnet network) throws IOException {
+  private void startOracle(TestDevnet network, int auditsPerRound) throws IOException {
     ProcessBuilder oracle = network.process(ServerName.ORACLE, ORACLE_MAIN, "run");
     oracle
         .environment()
         .putAll(
             Map.of(
                 "ORACLE_AUDITS_PER_ROUND",
-                "100",
+                String.valueOf(auditsPerRound),
                 "ORACLE_AUDIT_MAX_DELAY_SECS",
                 "1",
                 "ORACLE_PROBE_TIMEOUT_MS",
