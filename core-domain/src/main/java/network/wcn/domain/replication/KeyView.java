@@ -27,7 +27,8 @@ import network.wcn.domain.record.StoredRecord;
  * @param leading the first live fields
  * @param skippedHash covers the fields that the scan has skipped although they may be live
  *     elsewhere: those of which this replica has only the expiration, and those that {@linkplain
- *     #JUST_EXPIRED_SECONDS have just expired}. It is 0 if there are none
+ *     #JUST_EXPIRED_SECONDS have just expired} or that a pending update may renew. It is 0 if there
+ *     are none
  */
 public record KeyView(
     Optional<StoredRecord> header,

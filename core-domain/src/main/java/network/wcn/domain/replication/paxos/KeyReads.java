@@ -49,14 +49,21 @@ public final class KeyReads {
                   keyLog.affects(selection, selection.scans())
                       && keyLog.heldBy(records::readHeader) == LogStatus.Holds.ALL)
               .isPresent();
-      Optional<KeyView> view =
+      KeyViewReader reader =
           new KeyViewReader(
-                  selection,
-                  request.detail(),
-                  now,
-                  ReplicaTime.of(clockUnixMillis, now),
-                  database.limits().maxCounted())
-              .read(records, RequestLimits.MAX_RECORD_BYTES);
+              selection,
+              request.detail(),
+              now,
+              ReplicaTime.of(clockUnixMillis, now),
+              database.limits().maxCounted());
+      boolean hasOpenBallot =
+          Acceptor.statusOf(state.map(StoredRecord::header), LogStatus.Holds.ALL, now)
+              .hasOpenBallot();
+      if (hasOpenBallot
+          || (!wereAllStored && log.filter(keyLog -> !keyLog.writes().isEmpty()).isPresent())) {
+        reader.expectRenewals();
+      }
+      Optional<KeyView> view = reader.read(records, RequestLimits.MAX_RECORD_BYTES);
       if (view.isEmpty()) {
         return StorageResponse.of(Refusal.Kind.KEY_TOO_LARGE.refusal());
       }

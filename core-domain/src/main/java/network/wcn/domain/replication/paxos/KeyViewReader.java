@@ -40,6 +40,7 @@ final class KeyViewReader implements FieldVisitor {
   private final List<MapEntry> leading = new ArrayList<>();
   private MapHeader mapHeader = MapHeader.NONE;
   private Optional<HeaderTtl> passedTtl = Optional.empty();
+  private long recentSeconds = KeyView.JUST_EXPIRED_SECONDS;
   private int deadFieldsLeft;
   private long sizeBytes;
   private long skippedHash;
@@ -61,6 +62,13 @@ final class KeyViewReader implements FieldVisitor {
     this.unixMillis = unixMillis;
     this.unixSeconds = unixSeconds;
     this.deadFieldsLeft = selection.probes() ? MAX_PROBED_FIELDS : maxDeadFields;
+  }
+
+  /**
+   * Makes {@link KeyView#skippedHash} cover all fields that an interrupted update may still renew.
+   */
+  void expectRenewals() {
+    recentSeconds = DecisionLog.LIFETIME_SECONDS;
   }
 
   /** Returns the view, or empty if it has more than {@code maxBytes}. */
@@ -138,7 +146,7 @@ final class KeyViewReader implements FieldVisitor {
   }
 
   private boolean wasRecentlyLive(RecordHeader header) {
-    long earlierMillis = (unixSeconds - KeyView.JUST_EXPIRED_SECONDS) * 1_000;
+    long earlierMillis = (unixSeconds - recentSeconds) * 1_000;
     return header.kind() == PayloadKind.VALUE
         && mapHeader.isFieldLive(header.expiration(), earlierMillis);
   }

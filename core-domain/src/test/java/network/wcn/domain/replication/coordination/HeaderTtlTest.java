@@ -536,4 +536,16 @@ class HeaderTtlTest {
 
     assertThat(hash.read(MapDraft::exists)).isTrue();
   }
+
+  @Test
+  void aScanMinutesAfterTheExpiryOfAFieldCompletesItsInterruptedRenewal() {
+    hash.fill(size, hash.in(1));
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.CommitKey;
+    boolean _ =
+        hash.store(hash.draft(Wanted.NOTHING, map -> map.field("f0").expire(hash.in(9_000))));
+    replicas.stop();
+    replicas.now += 120;
+
+    assertThat(hash.read(MapDraft::exists)).isTrue();
+  }
 }
