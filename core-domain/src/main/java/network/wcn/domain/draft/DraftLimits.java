@@ -28,7 +28,7 @@ public record DraftLimits(int rewrittenFields, int stepFields) {
     return new DraftLimits(0, stepFields);
   }
 
-  boolean hasHeaderTtls() {
+  public boolean hasHeaderTtls() {
     return rewrittenFields == 0;
   }
 

@@ -27,7 +27,7 @@ final class NoteConversion {
    * map, so they count only if a field matches them.
    */
   Expiration mapExpiration() {
-    Optional<Expiration> fieldExpiration = reads.peekExpiration();
+    Optional<Expiration> fieldExpiration = reads.sampleExpiration();
     if (fieldExpiration
         .map(expiration -> !expiration.isExplicit())
         .orElseGet(reads::isKnownEmpty)) {
@@ -65,7 +65,7 @@ final class NoteConversion {
    * how later releases recognize a field's own TTL.
    */
   void keepFieldTtls() {
-    if (reads.header().rangeVersion().isNone() && reads.peekHasWholeSecondTtl()) {
+    if (reads.header().rangeVersion().isNone() && reads.hasWholeSecondTtl()) {
       Map<Bytes, Expiration> legacyFieldTtls = new LinkedHashMap<>(reads.legacyTtl().ofFields());
       legacyFieldTtls.values().removeIf(Expiration::isExact);
       reads.require(legacyFieldTtls.keySet());

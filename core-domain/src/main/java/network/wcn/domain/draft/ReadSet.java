@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
@@ -54,7 +53,8 @@ final class ReadSet {
   ReadSet(LoadedKey loaded) {
     this.loaded = loaded;
     this.snapshot = loaded.snapshot();
-    if (!loaded.selection().probes()) {
+    // A probe returns no value.
+    if (!loaded.selection().probes() || !loaded.selection().hasValues()) {
       snapshot
           .leading()
           .forEach(entry -> loadedFields.put(entry.field(), Optional.of(entry.record())));
@@ -193,18 +193,32 @@ final class ReadSet {
   }
 
   /**
-   * Returns the expiration of some live field, if one is loaded. The condition does not cover it.
+   * Returns the expiration of some live field, if one is loaded. The condition covers it only on a
+   * guess, which may come from a replica that has missed a TTL change.
    */
-  Optional<Expiration> peekExpiration() {
-    return Stream.concat(
-            snapshot.named().stream().skip(1).flatMap(Optional::stream),
-            snapshot.leading().stream().map(MapEntry::record))
+  Optional<Expiration> sampleExpiration() {
+    for (Collection<Bytes> names : List.of(usedFields, loaded.selection().fields())) {
+      for (Bytes name : names) {
+        if (peek(name).isPresent()) {
+          return (loaded.isGuess() ? field(name) : peek(name)).map(LiveRecord::expiration);
+        }
+      }
+    }
+    return snapshot.leading().stream()
         .findFirst()
+        .flatMap(first -> loaded.isGuess() ? field(first.field()) : Optional.of(first.record()))
         .map(LiveRecord::expiration);
   }
 
-  /** Returns whether a leading field has a TTL without a millisecond, as 0.5.0 stored them. */
-  boolean peekHasWholeSecondTtl() {
+  /**
+   * Returns whether a leading field has a TTL without a millisecond, as 0.5.0 stored them. The
+   * condition covers that only on a guess.
+   */
+  boolean hasWholeSecondTtl() {
+    if (loaded.isGuess()) {
+      var unused = leading(Wanted.SMALL_MAP.leadingCount());
+      nameUsedLeadingFields();
+    }
     return peekLeading(Wanted.SMALL_MAP.leadingCount()).stream()
         .map(entry -> entry.record().expiration())
         .anyMatch(expiration -> expiration.isExplicit() && !expiration.isExact());

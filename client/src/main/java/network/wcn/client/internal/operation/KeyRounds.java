@@ -16,6 +16,8 @@ import network.wcn.domain.client.update.UpdateEffect;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
@@ -46,8 +48,12 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return writeGuess(operations, write)
-        .thenApply(updater::onGuessResult)
+        .thenApply(this::onGuessResult)
         .thenApply(KeyRounds::outcomeOfGuess);
+  }
+
+  private UpdateEffect onGuessResult(GuessResult result) {
+    return updater.onGuessResult(result, queues.ticker().nanos());
   }
 
   /** An empty result runs the update again, so it must mean that nothing was applied. */
@@ -67,8 +73,9 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
     while (true) {
       switch (next) {
         case UpdateEffect.WriteGuess write ->
-            next = updater.onGuessResult(Futures.await(writeGuess(operations, write)));
+            next = onGuessResult(Futures.await(writeGuess(operations, write)));
         case UpdateEffect.MustRead() -> next = updater.load(steps, queues.ticker().nanos());
+        case UpdateEffect.ReadNearest(Wanted wanted) -> next = readNearest(operations, wanted);
         case UpdateEffect.Load(KeyLoad load) -> next = load(operations, load);
         case UpdateEffect.Write write -> next = write(operations, write);
         case UpdateEffect.DeleteLegacyTtl(UpdateEffect.Finish then) -> {
@@ -111,6 +118,19 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
           }
           throw new CompletionException(cause);
         });
+  }
+
+  private UpdateEffect readNearest(NamespaceOperations operations, Wanted wanted) {
+
+    Optional<LoadedKey> answer = Optional.empty();
+    try {
+      answer = Optional.of(Futures.await(operations.withNearestReads().snapshotOf(key, wanted)));
+    } catch (OperationException e) {
+      if (e.kind() != OperationException.Kind.INVALID) {
+        throw e;
+      }
+    }
+    return updater.onNearestRead(answer, operations.now());
   }
 
   private UpdateEffect load(NamespaceOperations operations, KeyLoad load) {

@@ -4,6 +4,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -28,6 +30,7 @@ public final class KeyGuesses {
   private final ReplicaClockEstimate replicaClock = new ReplicaClockEstimate();
   private final GuessBackoff absentBackoff = new GuessBackoff();
   private final GuessBackoff unchangedBackoff = new GuessBackoff();
+  private final GuessBackoff nearestBackoff = new GuessBackoff();
 
   /** Creates a cache for at most {@code cacheSlots} keys. */
   public KeyGuesses(int cacheSlots) {
@@ -39,15 +42,43 @@ public final class KeyGuesses {
    * is unknown, or if such guesses have lately been wrong.
    */
   Optional<LoadedKey> guess(MapKey key, ClientTime now) {
-    OptionalLong replicaUnixMillis = replicaClock.unixMillisAt(now);
-    if (replicaUnixMillis.isEmpty()) {
-      return Optional.empty();
-    }
     return lastSeen
         .find(key)
         .orElseGet(() -> Optional.of(LoadedKey.guess(key, Optional.empty())))
-        .map(last -> last.guessAt(replicaUnixMillis.getAsLong()))
+        .flatMap(last -> atReplicaTime(last, now))
         .filter(guess -> backoffOf(guess).tryGuess());
+  }
+
+  boolean knowsReplicaTime(ClientTime now) {
+    return replicaClock.unixMillisAt(now).isPresent();
+  }
+
+  /**
+   * Returns {@code state} as a guess at the time of a quorum, if that is known. One replica's clock
+   * may be ahead of it, which would cause a conflict.
+   */
+  Optional<LoadedKey> atReplicaTime(LoadedKey state, ClientTime now) {
+    OptionalLong unixMillis = replicaClock.unixMillisAt(now);
+    return unixMillis.isPresent()
+        ? Optional.of(state.guessAt(unixMillis.getAsLong()))
+        : Optional.empty();
+  }
+
+  /** Returns whether to read these parts from the nearest replica, and use that as a guess. */
+  boolean tryNearest(Wanted wanted) {
+    return !wanted.versions()
+        && !wanted.legacyTtl()
+        && wanted.fields().size() <= KeySelection.MAX_MAP_FIELDS
+        && nearestBackoff.tryGuess();
+  }
+
+  /** A nearest read is wasted unless a write follows, because a quorum read has to repeat it. */
+  void onNearestRead(boolean leadsToWrite) {
+    if (leadsToWrite) {
+      nearestBackoff.onRightGuess();
+    } else {
+      nearestBackoff.onWrongGuess();
+    }
   }
 
   void onRightGuess(LoadedKey guess) {

@@ -11,14 +11,17 @@ import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordVersion;
 
 /**
  * Stores a client's queued updates of one key, one attempt at a time. Each event returns the next
  * effect. Not thread-safe.
  *
- * <p>An attempt first runs the steps on a guess of the key's state, which saves a read. If that
- * does not help, it loads the key and runs them again. After a conflict, the next attempt does not
- * guess, and claims a {@link Turn}.
+ * <p>An attempt first runs the steps on a guess of the key's state, which saves a quorum read: the
+ * cached state, or else that of the nearest replica. If that does not help, it loads the key and
+ * runs them again. After a conflict, the next write claims a {@link Turn}. That one may still rest
+ * on the nearest replica, because a quorum read has to compete with the other writers until they
+ * wait for the turn.
  *
  * <pre>
  * state         event                           next state    effect
@@ -27,7 +30,10 @@ import network.wcn.domain.record.MapKey;
  * WritingGuess  onGuessResult, applied          Idle          Finish
  * WritingGuess  onGuessResult, otherwise        ReadDue       MustRead
  * ReadDue       begin                           ReadDue       MustRead
- * ReadDue       load                            Loading       Load
+ * ReadDue       load, it may still guess        Guessing      ReadNearest
+ * Guessing      onNearestRead, it is changed    WritingGuess  WriteGuess
+ * Guessing      onNearestRead, otherwise        ReadDue       MustRead
+ * ReadDue       load, otherwise                 Loading       Load
  * Loading       onLoaded, the key is changed    Writing       Write
  * Loading       onLoaded, otherwise             Idle          Finish
  * Loading       onTooLarge, several steps       Loading       Load, for half of them
@@ -59,7 +65,15 @@ public final class KeyUpdater {
 
   private record Idle() implements State {}
 
-  private record WritingGuess(LoadedKey guess, DraftRun run, KeyDraft.Result update)
+  private record Guessing(ReadDue due, CombinedSteps steps) implements State {}
+
+  /**
+   * A write that rests on a guess is in flight.
+   *
+   * @param cached the guess, unless it came from the nearest replica
+   */
+  private record WritingGuess(
+      Optional<LoadedKey> cached, DraftRun run, UpdateEffect.WriteGuess write, ClientTime start)
       implements State {}
 
   /**
@@ -68,11 +82,13 @@ public final class KeyUpdater {
    * @param needed what their last run has used or missed
    * @param turn present after a conflict
    * @param prefetchesMap whether to look for a field that will outlive the next attempt
+   * @param mayGuess whether to try the nearest replica first
    */
-  private record ReadDue(Wanted needed, Optional<Turn> turn, boolean prefetchesMap)
+  private record ReadDue(
+      Wanted needed, Optional<Turn> turn, boolean prefetchesMap, boolean mayGuess)
       implements State {
     ReadDue(Wanted needed, Optional<Turn> turn) {
-      this(needed, turn, /* prefetchesMap= */ false);
+      this(needed, turn, /* prefetchesMap= */ false, /* mayGuess= */ false);
     }
   }
 
@@ -100,43 +116,86 @@ public final class KeyUpdater {
     Idle unused = expect(Idle.class);
     Optional<LoadedKey> guess = guesses.guess(key, now);
     if (guess.isEmpty()) {
-      return mustRead(Wanted.NOTHING);
+      return mustRead(Wanted.NOTHING, Optional.empty(), guesses.knowsReplicaTime(now));
     }
     DraftRun run = steps.runOn(guess.get());
-    if (run.missing().isPresent()) {
-      return mustRead(run.missing().get());
+    if (canBeVerified(run)) {
+      return writeGuess(guess, run, Optional.empty(), now);
     }
-    if (!run.draft().isChanged()) {
-      // Replicas verify a guess only as the condition of a write.
-      return mustRead(run.draft().used());
-    }
-    KeyDraft.Result update = run.draft().result();
+    // Steps that change nothing in a key that this client knows will probably not write at all.
+    boolean mayWrite = run.missing().isPresent() || guess.get().isAbsent();
+    return mustRead(neededBy(run), Optional.empty(), mayWrite);
+  }
+
+  /**
+   * Takes the answer to {@link UpdateEffect.ReadNearest}, which is empty if the read was too large.
+   */
+  public UpdateEffect onNearestRead(Optional<LoadedKey> answer, ClientTime now) {
+    Guessing guessing = expect(Guessing.class);
+    ReadDue due = guessing.due;
+    Optional<DraftRun> run =
+        answer.flatMap(read -> guesses.atReplicaTime(read, now)).map(guessing.steps::runOn);
+    boolean isUsable = run.filter(KeyUpdater::canBeVerified).isPresent();
+    guesses.onNearestRead(isUsable);
+    return isUsable
+        ? writeGuess(Optional.empty(), run.get(), due.turn, now)
+        : mustRead(
+            run.map(KeyUpdater::neededBy).map(due.needed::and).orElse(due.needed),
+            due.turn,
+            /* mayGuess= */ false);
+  }
+
+  /** Replicas verify a guess only as the condition of a write. */
+  private static boolean canBeVerified(DraftRun run) {
+    return run.missing().isEmpty() && run.draft().isChanged();
+  }
+
+  private static Wanted neededBy(DraftRun run) {
+    return run.missing().orElseGet(run.draft()::used);
+  }
+
+  private UpdateEffect writeGuess(
+      Optional<LoadedKey> cached, DraftRun run, Optional<Turn> turn, ClientTime now) {
+    UpdateEffect.WriteGuess write = new UpdateEffect.WriteGuess(run.draft().result(), turn);
     guesses.markUnknown(key);
-    state = new WritingGuess(guess.get(), run, update);
-    return new UpdateEffect.WriteGuess(update);
+    state = new WritingGuess(cached, run, write, now);
+    return write;
   }
 
   /** Takes the result of {@link UpdateEffect.WriteGuess}. */
-  public UpdateEffect onGuessResult(GuessResult result) {
+  public UpdateEffect onGuessResult(GuessResult result, long nowNanos) {
     WritingGuess writing = expect(WritingGuess.class);
-    return switch (result) {
-      case APPLIED -> {
-        guesses.onRightGuess(writing.guess);
-        yield applied(writing.run, writing.update);
-      }
-      case CONFLICT, REFUSED -> {
-        guesses.onWrongGuess(writing.guess);
-        yield mustRead(writing.run.draft().used());
-      }
-      case NOT_SENT -> mustRead(writing.run.draft().used());
-    };
+    if (result == GuessResult.APPLIED) {
+      writing.cached.ifPresent(guesses::onRightGuess);
+      return applied(writing.run, writing.write.update());
+    }
+    if (result != GuessResult.NOT_SENT) {
+      writing.cached.ifPresent(guesses::onWrongGuess);
+    }
+    Wanted used = writing.run.draft().used();
+    Optional<Turn> claimed = writing.write.turn();
+    if (result != GuessResult.CONFLICT) {
+      return mustRead(used, claimed, /* mayGuess= */ false);
+    }
+    Turn lost =
+        claimed.orElseGet(() ->
+            new Turn(new RecordVersion(writing.start.unixMillis() * 1_000), /* holdMillis= */ 0));
+    return mustRead(
+        used,
+        Optional.of(lost.afterLoss(nowNanos - writing.start.nanos())),
+        /* mayGuess= */ claimed.isEmpty());
   }
 
   /** Continues after {@link UpdateEffect.MustRead}. More steps may have joined since then. */
   public UpdateEffect load(CombinedSteps steps, long nowNanos) {
     ReadDue due = expect(ReadDue.class);
+    Wanted wanted = steps.wanted().and(due.needed);
+    if (due.mayGuess && steps.hasHeaderTtls() && guesses.tryNearest(wanted)) {
+      state = new Guessing(due, steps);
+      return new UpdateEffect.ReadNearest(wanted);
+    }
     state = new Loading(due, steps, nowNanos);
-    KeyLoad load = new KeyLoad(key, steps, steps.wanted().and(due.needed), guesses);
+    KeyLoad load = new KeyLoad(key, steps, wanted, guesses);
     if (due.prefetchesMap) {
       load.prefetchMap();
     }
@@ -189,7 +248,10 @@ public final class KeyUpdater {
     Turn turn = sent.turn().afterLoss(nowNanos - writing.from.startNanos);
     state =
         new ReadDue(
-            writing.loaded.needed(), Optional.of(turn), writing.loaded.run().hasExpiringFields());
+            writing.loaded.needed(),
+            Optional.of(turn),
+            writing.loaded.run().hasExpiringFields(),
+            /* mayGuess= */ false);
     return new UpdateEffect.Retry();
   }
 
@@ -198,8 +260,8 @@ public final class KeyUpdater {
     state = state instanceof Loading loading ? loading.due : IDLE;
   }
 
-  private UpdateEffect mustRead(Wanted needed) {
-    state = new ReadDue(needed, Optional.empty());
+  private UpdateEffect mustRead(Wanted needed, Optional<Turn> turn, boolean mayGuess) {
+    state = new ReadDue(needed, turn, /* prefetchesMap= */ false, mayGuess);
     return new UpdateEffect.MustRead();
   }
 

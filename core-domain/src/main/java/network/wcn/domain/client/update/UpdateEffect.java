@@ -5,6 +5,7 @@ import java.util.Optional;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LegacyTtl;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
@@ -12,14 +13,20 @@ import network.wcn.domain.operation.UpdateId;
 /** What a {@link KeyUpdater} wants its driver to do next. */
 public sealed interface UpdateEffect {
   /** Send an update that was computed on a guess, and call {@link KeyUpdater#onGuessResult}. */
-  record WriteGuess(KeyDraft.Result update) implements UpdateEffect {
+  record WriteGuess(KeyDraft.Result update, Optional<Turn> turn) implements UpdateEffect {
     /** Returns the request to send; {@code id} must be new. */
     public Operation.UpdateKey request(UpdateId id) {
-      return new Write(update, Optional.empty()).request(id);
+      return new Write(update, turn).request(id);
     }
   }
 
-  /** Guessing has not helped. Call {@link KeyUpdater#load}, from a thread that may wait. */
+  /** Read this from the nearest replica, and call {@link KeyUpdater#onNearestRead}. */
+  record ReadNearest(Wanted wanted) implements UpdateEffect {}
+
+  /**
+   * There is no guess at hand, or it has not helped. Call {@link KeyUpdater#load}, from a thread
+   * that may wait.
+   */
   record MustRead() implements UpdateEffect {}
 
   /**

@@ -75,7 +75,7 @@ class KeyUpdaterTest {
     learnTheReplicasTime();
 
     assertInstanceOf(UpdateEffect.WriteGuess.class, updater.begin(LOCK, NOW));
-    assertEquals(SUCCESS, updater.onGuessResult(GuessResult.APPLIED));
+    assertEquals(SUCCESS, updater.onGuessResult(GuessResult.APPLIED, 0));
   }
 
   @Test
@@ -113,7 +113,7 @@ class KeyUpdaterTest {
     CombinedSteps setField = steps(draft -> draft.map().field(name(0)).set(ONE, HOUR));
     updater.begin(setField, NOW);
 
-    assertEquals(MUST_READ, updater.onGuessResult(result));
+    assertEquals(MUST_READ, updater.onGuessResult(result, 0));
     assertEquals(MUST_READ, updater.begin(setField, NOW));
     assertEquals(new LoadEffect.Read(names(0, 1)), loadIn(updater.load(setField, 0)).start());
   }
@@ -173,7 +173,7 @@ class KeyUpdaterTest {
     assertEquals(SUCCESS, findAbsent(updater.onRejected(quota, 0)));
 
     updater.begin(LOCK, NOW);
-    updater.onGuessResult(GuessResult.REFUSED);
+    updater.onGuessResult(GuessResult.REFUSED, 0);
     assertInstanceOf(UpdateEffect.Write.class, findAbsent(updater.load(LOCK, 0)));
     assertEquals(
         new UpdateEffect.Finish(List.of(new DraftRun.Outcome(Optional.of(quota)))),

@@ -20,6 +20,7 @@ import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.quorum.NearestRead;
 import network.wcn.simulator.run.Thresholds;
 import network.wcn.simulator.world.Clocks;
 import network.wcn.simulator.world.SimulatedClient;
@@ -94,7 +95,12 @@ final class Application implements NetworkTime {
    * @param onReading is told each time from which a command's TTLs may count, in Unix milliseconds
    */
   Gateway open(Namespace namespace, boolean hasLinearizableStrings, LongConsumer onReading) {
-    return open(namespace, hasLinearizableStrings, onReading, this::send);
+    return open(
+        namespace,
+        hasLinearizableStrings,
+        onReading,
+        operation -> send(operation, /* isGuess= */ false),
+        operation -> send(operation, /* isGuess= */ NearestRead.appliesTo(operation)));
   }
 
   /** Like the other overload, but {@code network} answers the operations. */
@@ -103,23 +109,19 @@ final class Application implements NetworkTime {
       boolean hasLinearizableStrings,
       LongConsumer onReading,
       Function<Operation, CompletableFuture<Answer>> network) {
-    Function<Operation, CompletableFuture<Answer>> observed =
-        operation -> {
-          if (operation instanceof Operation.UpdateKey update) {
-            onReading.accept(update.condition().unixMillis());
-          }
-          return network
-              .apply(operation)
-              .thenApply(answer -> {
-                if (answer instanceof Answer.Snapshot(var snapshot)) {
-                  onReading.accept(snapshot.unixMillis());
-                }
-                return answer;
-              });
-        };
+    return open(namespace, hasLinearizableStrings, onReading, network, network);
+  }
+
+  private Gateway open(
+      Namespace namespace,
+      boolean hasLinearizableStrings,
+      LongConsumer onReading,
+      Function<Operation, CompletableFuture<Answer>> network,
+      Function<Operation, CompletableFuture<Answer>> nearest) {
     OperationRunner runner =
         new OperationRunner(
-            observed,
+            observed(network, onReading),
+            observed(nearest, onReading),
             world.conditions.thresholds().callsInFlight(),
             Optional.of(updates),
             /* takesBatches= */ false);
@@ -134,6 +136,23 @@ final class Application implements NetworkTime {
         hasLinearizableStrings);
   }
 
+  private static Function<Operation, CompletableFuture<Answer>> observed(
+      Function<Operation, CompletableFuture<Answer>> network, LongConsumer onReading) {
+    return operation -> {
+      if (operation instanceof Operation.UpdateKey update) {
+        onReading.accept(update.condition().unixMillis());
+      }
+      return network
+          .apply(operation)
+          .thenApply(answer -> {
+            if (answer instanceof Answer.Snapshot(var snapshot)) {
+              onReading.accept(snapshot.unixMillis());
+            }
+            return answer;
+          });
+    };
+  }
+
   /** The constructor is not public, because it must not become part of the released API. */
   private static Records recordsOf(NamespaceOperations operations) {
     try {
@@ -146,10 +165,11 @@ final class Application implements NetworkTime {
     }
   }
 
-  private CompletableFuture<Answer> send(Operation operation) {
+  private CompletableFuture<Answer> send(Operation operation, boolean isGuess) {
     CompletableFuture<Answer> outcome = new CompletableFuture<>();
     connections.runWithOutcome(
         operation,
+        isGuess,
         (result, hasUnknownOutcome) ->
             threads.start(() -> {
               switch (result) {

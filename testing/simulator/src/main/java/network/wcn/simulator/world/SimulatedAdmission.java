@@ -52,7 +52,11 @@ final class SimulatedAdmission {
    * Serves an operation. {@code answer} is never called if the node is down or crashes meanwhile.
    */
   void serve(
-      PeerId client, Object connection, Operation operation, Consumer<StorageResponse> answer) {
+      PeerId client,
+      Object connection,
+      Operation operation,
+      boolean isGuess,
+      Consumer<StorageResponse> answer) {
     if (isClosed) {
       return;
     }
@@ -68,6 +72,10 @@ final class SimulatedAdmission {
             .check(client, operation, node.isClockWrong(), node.view().settings().maxTtl(), now);
     if (verdict instanceof Verdict.Refuse(Refusal refusal)) {
       answer.accept(StorageResponse.of(refusal));
+      return;
+    }
+    if (isGuess) {
+      node.readFirstReplica(operation, answer);
       return;
     }
     AdmissionQueue<Object, Call> queue =

@@ -95,18 +95,26 @@ public final class SimulatedClient {
 
   /** Like {@link #run}, and also tells whether an operation that has failed may take effect. */
   public void runWithOutcome(Operation operation, BiConsumer<ClientResult, Boolean> then) {
-    new RunningCall(operation, then).begin();
+    runWithOutcome(operation, /* isGuess= */ false, then);
+  }
+
+  /** Like the other overload. A read for a guess is answered by one replica, however stale. */
+  public void runWithOutcome(
+      Operation operation, boolean isGuess, BiConsumer<ClientResult, Boolean> then) {
+    new RunningCall(operation, isGuess, then).begin();
   }
 
   private final class RunningCall {
     final Operation operation;
+    final boolean isGuess;
     final BiConsumer<ClientResult, Boolean> then;
     final ClientCall<SimulatedNode> call;
 
     /** Identifies the latest timer. Earlier timers do nothing when they fire. */
     long latestTimer;
 
-    RunningCall(Operation operation, BiConsumer<ClientResult, Boolean> then) {
+    RunningCall(Operation operation, boolean isGuess, BiConsumer<ClientResult, Boolean> then) {
+      this.isGuess = isGuess;
       this.operation = operation;
       this.then = then;
       this.call = new ClientCall<>(POLICY, choice, SimulatedClient.this::isOpen, world.nowNanos());
@@ -172,7 +180,7 @@ public final class SimulatedClient {
             // refused.
             if (!hasArrived.getAndSet(true) || !operation.isConditional()) {
               node.admission()
-                  .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, answer);
+                  .serve(SimulatedChain.CLIENT, SimulatedClient.this, operation, isGuess, answer);
             }
           });
       watchForCrash(attempt, node, sentNanos);

@@ -531,6 +531,18 @@ public final class SimulatedNode {
     }
   }
 
+  /**
+   * Serves a nearest read without the checks of {@link NearestRead}, so that it is stale more
+   * often.
+   */
+  void readFirstReplica(Operation read, Consumer<StorageResponse> answer) {
+    CoordinationContext context = context(read);
+    run(
+        read,
+        Coordination.ofNearest(read, context.plan().order().getFirst(), context, view),
+        answer);
+  }
+
   SimulatedReports reports() {
     return reports;
   }

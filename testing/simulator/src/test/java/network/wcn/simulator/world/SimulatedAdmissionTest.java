@@ -50,7 +50,7 @@ class SimulatedAdmissionTest {
   void aClientThatTheContractDoesNotListIsRefused() {
     PeerId stranger = SimulatedChain.peer(0, 99);
 
-    node.admission().serve(stranger, this, COUNT, answers::add);
+    node.admission().serve(stranger, this, COUNT, false, answers::add);
 
     assertEquals(List.of(StorageResponse.of(Refusal.unauthorized())), answers);
     assertFalse(node.admission().mayUseDirectly(stranger, SimulatedKeys.NAMESPACE));
@@ -58,7 +58,7 @@ class SimulatedAdmissionTest {
 
   private void sendBurst() {
     for (int i = 0; i < BURST; i++) {
-      node.admission().serve(SimulatedChain.CLIENT, this, COUNT, answers::add);
+      node.admission().serve(SimulatedChain.CLIENT, this, COUNT, false, answers::add);
     }
   }
 }

@@ -58,7 +58,8 @@ class SimulatedQuotaTest {
   }
 
   private StorageResponse serve(Operation operation) {
-    return await(answer -> node.admission().serve(SimulatedChain.CLIENT, this, operation, answer));
+    return await(
+        answer -> node.admission().serve(SimulatedChain.CLIENT, this, operation, false, answer));
   }
 
   private StorageResponse serveDirectly(Operation operation) {

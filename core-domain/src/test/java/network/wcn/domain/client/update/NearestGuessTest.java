@@ -1,0 +1,116 @@
+package network.wcn.domain.client.update;
+
+import static network.wcn.domain.client.update.Examples.HOUR;
+import static network.wcn.domain.client.update.Examples.KEY;
+import static network.wcn.domain.client.update.Examples.NOW;
+import static network.wcn.domain.client.update.Examples.ONE;
+import static network.wcn.domain.client.update.Examples.SET_IF_ABSENT;
+import static network.wcn.domain.client.update.Examples.absent;
+import static network.wcn.domain.client.update.Examples.holding;
+import static network.wcn.domain.client.update.Examples.name;
+import static network.wcn.domain.client.update.Examples.names;
+import static network.wcn.domain.client.update.Examples.read;
+import static network.wcn.domain.client.update.Examples.step;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.client.update.KeyUpdater.GuessResult;
+import network.wcn.domain.draft.DraftLimits;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
+import org.junit.jupiter.api.Test;
+
+/** Updates a key that the client has not cached. */
+class NearestGuessTest {
+  private final KeyGuesses guesses = new KeyGuesses(16);
+  private final KeyUpdater updater = new KeyUpdater(KEY, guesses);
+  private CombinedSteps steps = finalized(Wanted.NOTHING, SET_IF_ABSENT);
+
+  NearestGuessTest() {
+    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW.unixMillis(), NOW);
+    guesses.markUnknown(KEY);
+  }
+
+  private static CombinedSteps finalized(Wanted wanted, Consumer<KeyDraft> function) {
+    return CombinedSteps.prefixOf(
+        List.of(step(wanted, function)), TimeToLive.MAX, DraftLimits.DEFAULT.withHeaderTtls());
+  }
+
+  private UpdateEffect nearestHas(Function<Wanted, LoadedKey> state) {
+    assertInstanceOf(UpdateEffect.MustRead.class, updater.begin(steps, NOW));
+    Wanted wanted =
+        assertInstanceOf(UpdateEffect.ReadNearest.class, updater.load(steps, 0)).wanted();
+    return updater.onNearestRead(Optional.of(state.apply(wanted)), NOW);
+  }
+
+  private UpdateEffect.WriteGuess writeOn(Function<Wanted, LoadedKey> state) {
+    return assertInstanceOf(UpdateEffect.WriteGuess.class, nearestHas(state));
+  }
+
+  private static LoadedKey withLastingFields(Wanted wanted, Bytes... names) {
+    LiveRecord field = new LiveRecord(Bytes.empty(), Expiration.NEVER, new RecordVersion(1));
+    return read(
+        wanted,
+        Optional.empty(),
+        Stream.of(names).map(name -> new MapEntry(name, field)).toList(),
+        !wanted.selectionOf(KEY).probes());
+  }
+
+  @Test
+  void aWriteNeedsNoQuorumRead() {
+    writeOn(Examples::absent);
+
+    assertInstanceOf(UpdateEffect.Finish.class, updater.onGuessResult(GuessResult.APPLIED, 0));
+  }
+
+  @Test
+  void onlyAQuorumCanSayThatALockIsHeld() {
+    assertInstanceOf(
+        UpdateEffect.MustRead.class,
+        nearestHas(wanted -> read(wanted, Optional.of(holding(ONE)), List.of(), true)));
+    assertInstanceOf(UpdateEffect.Load.class, updater.load(steps, 0));
+  }
+
+  @Test
+  void theSecondGuessClaimsATurnAndIsTheLast() {
+    assertThat(writeOn(Examples::absent).turn()).isEmpty();
+    updater.onGuessResult(GuessResult.CONFLICT, 10_000_000);
+
+    assertThat(writeOn(Examples::absent).turn().map(Turn::holdMillis)).contains(30);
+    updater.onGuessResult(GuessResult.CONFLICT, 10_000_000);
+
+    assertInstanceOf(UpdateEffect.Load.class, updater.load(steps, 0));
+  }
+
+  @Test
+  void theConditionCoversTheFieldThatRulesOutAnOldTtlNote() {
+    steps = finalized(names(5, 6), draft -> draft.map().field(name(5)).set(ONE, HOUR));
+
+    KeyDraft.Result update = writeOn(wanted -> withLastingFields(wanted, name(0))).update();
+
+    assertThat(update.condition().selection().fields()).contains(name(0));
+  }
+
+  @Test
+  void theConditionOfAFirstTtlCoversAllFieldsThatCouldHaveNotes() {
+    steps = finalized(Wanted.SMALL_MAP, draft -> draft.map().expire(HOUR));
+
+    KeyDraft.Result update =
+        writeOn(wanted -> withLastingFields(wanted, name(0), name(1))).update();
+
+    assertThat(update.condition().selection().fields()).contains(name(0), name(1));
+  }
+}
