@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 
@@ -39,14 +38,15 @@ public final class WriteWatch {
   public static boolean appliesTo(ReplicaRequest request) {
     return request instanceof ReplicaRequest.Write
         || request instanceof ReplicaRequest.Repair
-        || request instanceof ReplicaRequest.CommitKey;
+        || request instanceof ReplicaRequest.CommitKey
+        || (request instanceof ReplicaRequest.AcceptKey accept && accept.completesQuorum());
   }
 
   /** Handles the end of a call to which this class {@linkplain #appliesTo applies}. */
   public void onReply(int slot, Bytes key, ReplicaReply reply) {
-    if (reply.isDone() || reply.equals(new ReplicaReply.Answered(ReplicaMessages.COMMITTED))) {
+    if (reply.isStored()) {
       isStoredAnywhere = true;
-    } else {
+    } else if (reply.vote().isEmpty()) { // A replica that has only voted gets the commit later.
       unreported.add(new Miss(slot, ShardId.of(key)));
     }
     report();

@@ -32,7 +32,7 @@ public final class ReplicaMessages {
   /** How the reference implementation responds to a Paxos request or another extension. */
   public static final StorageResponse NOT_UNDERSTOOD = StorageResponse.of(NO_EXPIRATION);
 
-  /** Acknowledges a {@link ReplicaRequest.CommitKey}, which travels as a read. */
+  /** Says that a replica has committed a key's log. The request travels as a read. */
   public static final StorageResponse COMMITTED =
       StorageResponse.of(new Answer.Decided(Answer.Decided.Outcome.APPLIED, RecordVersion.NONE));
 
@@ -97,11 +97,15 @@ public final class ReplicaMessages {
 
   private static StorageRequest logMessage(
       ReplicaRequest.KeyPaxos step, Bytes log, boolean isChosen, long keyspaceVersion) {
+    Detail detail =
+        step instanceof ReplicaRequest.AcceptKey accept && accept.completesQuorum()
+            ? Detail.FULL
+            : Detail.HEADERS;
     return message(
         new Operation.ReadKey(KeySelection.of(step.key())),
         keyspaceVersion,
         new RequestTrailer.KeyBallot(
-            step.ballot(), Detail.HEADERS, /* viewUnixMillis= */ 0, Optional.of(log), isChosen));
+            step.ballot(), detail, /* viewUnixMillis= */ 0, Optional.of(log), isChosen));
   }
 
   private static StorageRequest message(
@@ -157,7 +161,8 @@ public final class ReplicaMessages {
     }
     return step.isChosen()
         ? new ReplicaRequest.CommitKey(selection.key(), step.number(), step.log().get())
-        : new ReplicaRequest.AcceptKey(selection.key(), step.number(), step.log().get());
+        : new ReplicaRequest.AcceptKey(
+            selection.key(), step.number(), step.log().get(), step.detail() == Detail.FULL);
   }
 
   /**

@@ -65,4 +65,18 @@ public sealed interface ReplicaReply {
     /** The call was reset or its connection lost; the replica may have executed the request. */
     BROKEN
   }
+
+  /** Returns whether the replica has stored a write, or committed a key's log. */
+  default boolean isStored() {
+    return isDone()
+        || (this instanceof Answered(var response) && response.equals(ReplicaMessages.COMMITTED));
+  }
+
+  /** Returns the replica's vote on an accept request. */
+  default Optional<ReplicaMetadata.Vote> vote() {
+    return this instanceof Answered(StorageResponse.Succeeded(var unused, var metadata))
+            && metadata.orElse(null) instanceof ReplicaMetadata.Vote vote
+        ? Optional.of(vote)
+        : Optional.empty();
+  }
 }

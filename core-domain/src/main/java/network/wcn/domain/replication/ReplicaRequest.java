@@ -101,8 +101,18 @@ public sealed interface ReplicaRequest {
     }
   }
 
-  /** Proposes a key's log, in its stored form. */
-  record AcceptKey(MapKey key, RecordVersion ballot, Bytes log) implements KeyPaxos {}
+  /**
+   * Proposes a key's log, in its stored form.
+   *
+   * @param completesQuorum whether enough others have accepted it that this replica's vote makes it
+   *     chosen. If the replica grants that vote, it commits the log at once
+   */
+  record AcceptKey(MapKey key, RecordVersion ballot, Bytes log, boolean completesQuorum)
+      implements KeyPaxos {
+    public AcceptKey(MapKey key, RecordVersion ballot, Bytes log) {
+      this(key, ballot, log, /* completesQuorum= */ false);
+    }
+  }
 
   /** Stores a chosen log and all of its writes in one batch. */
   record CommitKey(MapKey key, RecordVersion ballot, Bytes log) implements KeyPaxos {}

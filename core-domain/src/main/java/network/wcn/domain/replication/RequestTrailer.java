@@ -88,7 +88,8 @@ public sealed interface RequestTrailer {
   /**
    * Turns a read of a key into a Paxos request for an atomic update of that key.
    *
-   * @param detail the form in which a promise returns the records
+   * @param detail the form in which a promise returns the records. In an accept request, {@code
+   *     FULL} says that it completes a quorum
    * @param log the log to accept or commit; empty in a prepare request
    */
   record KeyBallot(

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
@@ -49,5 +52,19 @@ class WriteWatchTest {
     watch.onAnswered();
 
     assertThat(reported).isEmpty();
+  }
+
+  @Test
+  void aReplicaThatHasOnlyVotedIsJudgedByItsCommit() {
+    var rejection =
+        new ReplicaMetadata.Vote(new RecordVersion(2), true, Optional.empty(), Optional.empty());
+    watch.onReply(0, KEY, DONE);
+    watch.onAnswered();
+
+    watch.onReply(2, KEY, new ReplicaReply.Answered(ReplicaMessages.vote(rejection, false)));
+    assertThat(reported).isEmpty();
+
+    watch.onReply(2, KEY, TIMED_OUT);
+    assertThat(reported).containsExactly(2);
   }
 }

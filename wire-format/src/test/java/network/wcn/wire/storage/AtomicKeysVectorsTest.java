@@ -110,6 +110,11 @@ class AtomicKeysVectorsTest {
             new Operation.Conditional(
                 new Operation.Del(KEY.field(FIELD), version(40)), Condition.ABSENT, 8)));
     cases.put("only_replica", new RecordedReplicas(1).run(create));
+    if (hasHeaderTtls) {
+      RecordedReplicas second = new RecordedReplicas(3);
+      second.recorded = 1;
+      cases.put("accept_that_completes_a_quorum", second.run(create));
+    }
   }
 
   private void assertRecordedIn(String file) throws IOException {

@@ -40,7 +40,7 @@ import network.wcn.domain.replication.reads.StorageReads;
 
 /**
  * Runs the real coordinator against replicas in memory. Every message passes through the codec, and
- * those of the client and the first replica are recorded.
+ * those of the client and one replica are recorded.
  */
 final class RecordedReplicas implements RepairBudget {
   static final long NOW = 1_800_000_000;
@@ -55,6 +55,9 @@ final class RecordedReplicas implements RepairBudget {
   /** Whether the first replica may have lost writes. */
   boolean isIncomplete;
 
+  /** The replica whose calls are recorded. */
+  int recorded;
+
   /** A ballot that the replicas promise just before the next accept request. */
   Optional<RecordVersion> rival = Optional.empty();
 
@@ -62,7 +65,7 @@ final class RecordedReplicas implements RepairBudget {
     stores = Stream.generate(() -> new Store(new HashMap<>())).limit(count).toList();
   }
 
-  /** Returns the client's call, followed by the coordinator's calls of the first replica. */
+  /** Returns the client's call, followed by the coordinator's calls of the recorded replica. */
   List<Call> run(Operation operation) {
     calls.clear();
     RpcMethod method = StorageCodec.method(operation);
@@ -121,7 +124,7 @@ final class RecordedReplicas implements RepairBudget {
     Bytes request = StorageCodec.encodeRequest(sent);
     Bytes response =
         StorageCodec.encodeResponse(serve(replica, StorageCodec.decodeRequest(method, request)));
-    if (replica == 0) {
+    if (replica == recorded) {
       calls.add(new Call(method.id(), request.toHex(), response.toHex()));
     }
     return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response));

@@ -34,6 +34,7 @@ public abstract sealed class Coordination
         ParentCoordination,
         StoredRecordCoordination,
         RefusingCoordination,
+        ThreeReplicaCommit,
         ListCoordination {
   final CoordinationContext context;
   final PendingCalls calls;

@@ -465,11 +465,22 @@ final class KeyCoordination extends Proposer {
                   new ReplicaRequest.Repair(KeyLog.stateKey(key), state)));
           whenDone.run();
         };
-    propose(
-        new ReplicaRequest.AcceptKey(key, ballot, encoded),
-        firstReplicas,
-        log.writes().isEmpty()
-            ? whenDone
-            : () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));
+    ReplicaRequest.AcceptKey accept = new ReplicaRequest.AcceptKey(key, ballot, encoded);
+    Runnable inTwoRounds =
+        () ->
+            propose(
+                accept,
+                firstReplicas,
+                () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));
+    if (log.writes().isEmpty()) {
+      propose(accept, firstReplicas, whenDone);
+    } else if (task instanceof Update update
+        && update.hasHeaderTtls
+        && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
+      // Replicas of 0.7.0 would only accept, so this waits for the same release as header TTLs.
+      proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, inTwoRounds);
+    } else {
+      inTwoRounds.run();
+    }
   }
 }

@@ -18,7 +18,6 @@ import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -396,6 +395,18 @@ abstract sealed class Proposer extends ParentCoordination
   }
 
   /**
+   * Does {@link #propose} and {@link #commit} at once, or runs {@code otherwise} with the same
+   * ballot.
+   */
+  final void proposeAndCommit(ThreeReplicaCommit attempt, Runnable whenStored, Runnable otherwise) {
+    hasProposed = isForClient();
+    examine((unused, ignored) -> {}, unused -> {});
+    nested.begin(
+        attempt,
+        response -> (response instanceof StorageResponse.Succeeded ? whenStored : otherwise).run());
+  }
+
+  /**
    * Sends the writes of a chosen log to all replicas, and runs {@code whenStored} once a quorum has
    * them.
    */
@@ -406,7 +417,7 @@ abstract sealed class Proposer extends ParentCoordination
   }
 
   private void onCommitted(Committing committing, int replica, ReplicaReply reply) {
-    if (reply.isDone() || reply.equals(new ReplicaReply.Answered(ReplicaMessages.COMMITTED))) {
+    if (reply.isStored()) {
       committing.holders.add(replica);
     } else if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
       committing.diskFull.add(replica);

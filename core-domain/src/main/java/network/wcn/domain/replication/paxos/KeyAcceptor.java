@@ -30,10 +30,14 @@ import network.wcn.domain.replication.reads.StorageReads;
  * its state in the same way, with a {@link KeyLog} as the payload.
  *
  * @param clockUnixMillis the database's time
+ * @param stateKey where the promise and the log are stored
  * @see "docs/internals/atomic-keys.md#updates"
  */
 public record KeyAcceptor(
-    ReplicaRequest.KeyPaxos request, StorageReads database, long clockUnixMillis)
+    ReplicaRequest.KeyPaxos request,
+    StorageReads database,
+    long clockUnixMillis,
+    RecordKey stateKey)
     implements GuardedWrite {
   /**
    * How many deleted or expired fields a scan may skip. A scan delays all writes of the database.
@@ -41,13 +45,18 @@ public record KeyAcceptor(
    */
   static final int MAX_DEAD_FIELDS = 2_048;
 
+  public KeyAcceptor(ReplicaRequest.KeyPaxos request, StorageReads database, long clockUnixMillis) {
+    this(request, database, clockUnixMillis, KeyLog.stateKey(request.key()));
+  }
+
   @Override
   public long sizeBytes() {
     long logBytes =
         switch (request) {
           case ReplicaRequest.PrepareKey unused -> 0;
-          case ReplicaRequest.AcceptKey accept -> accept.log().size();
           // A commit stores each write twice: in the log, and in its record.
+          case ReplicaRequest.AcceptKey accept ->
+              (accept.completesQuorum() ? 2L : 1L) * accept.log().size();
           case ReplicaRequest.CommitKey commit -> 2L * commit.log().size();
         };
     return request.key().key().size() + logBytes;
@@ -60,26 +69,47 @@ public record KeyAcceptor(
 
   @Override
   public Result decide(Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changed) {
-    RecordReader records = new BatchReader(database.records(), stored, changed);
-    RecordKey stateKey = KeyLog.stateKey(request.key());
-    RecordVersion promised =
-        records.readHeader(stateKey).map(RecordHeader::version).orElse(RecordVersion.NONE);
-    RecordVersion ballot = request.ballot();
-    boolean isComplete = database.isComplete(stateKey);
     return switch (request) {
-      case ReplicaRequest.CommitKey commit -> commit(commit);
-      case ReplicaRequest.KeyPaxos vote
-          when Acceptor.isOutbid(ballot, promised, vote instanceof ReplicaRequest.AcceptKey) ->
-          new Result(Map.of(), Acceptor.plainVote(promised, isComplete));
-      case ReplicaRequest.AcceptKey accept ->
-          new Result(
-              Map.of(stateKey, stateOf(accept.log())),
-              Acceptor.plainVote(RecordVersion.NONE, isComplete));
+      case ReplicaRequest.CommitKey commit -> commit(commit.log());
+      case ReplicaRequest.AcceptKey accept -> rejection(stored).orElseGet(() -> accept(accept));
       case ReplicaRequest.PrepareKey prepare ->
-          new Result(
-              Map.of(stateKey, StoredRecord.bareExpiration(Acceptor.expirationOf(ballot), ballot)),
-              ReplicaMessages.reply(promise(prepare, records, isComplete)));
+          rejection(stored)
+              .orElseGet(
+                  () -> prepare(prepare, new BatchReader(database.records(), stored, changed)));
     };
+  }
+
+  private Optional<Result> rejection(Function<RecordKey, Optional<StoredRecord>> stored) {
+    return stored
+        .apply(stateKey)
+        .map(state -> state.header().version())
+        .filter(promised ->
+            Acceptor.isOutbid(
+                request.ballot(), promised, request instanceof ReplicaRequest.AcceptKey))
+        .map(promised -> new Result(Map.of(), Acceptor.plainVote(promised, isComplete())));
+  }
+
+  private boolean isComplete() {
+    return database.isComplete(stateKey);
+  }
+
+  private Result prepare(ReplicaRequest.PrepareKey prepare, RecordReader records) {
+    RecordVersion ballot = prepare.ballot();
+    return new Result(
+        Map.of(stateKey, StoredRecord.bareExpiration(Acceptor.expirationOf(ballot), ballot)),
+        ReplicaMessages.reply(promise(prepare, records)));
+  }
+
+  /**
+   * The vote of a replica that may have lost its promises does not count, so it chooses nothing.
+   */
+  private Result accept(ReplicaRequest.AcceptKey accept) {
+    boolean isComplete = isComplete();
+    return accept.completesQuorum() && isComplete
+        ? commit(accept.log())
+        : new Result(
+            Map.of(stateKey, stateOf(accept.log())),
+            Acceptor.plainVote(RecordVersion.NONE, isComplete));
   }
 
   private StoredRecord stateOf(Bytes log) {
@@ -89,26 +119,26 @@ public record KeyAcceptor(
   /**
    * Stores the writes in one batch with their log, which lets readers check that none is missing.
    */
-  private Result commit(ReplicaRequest.CommitKey commit) {
-    Optional<KeyLog> log = KeyLogFormat.decode(commit.key(), commit.log());
+  private Result commit(Bytes encodedLog) {
+    Optional<KeyLog> log = KeyLogFormat.decode(request.key(), encodedLog);
     if (log.isEmpty()) {
       return new Result(Map.of(), StorageResponse.of(Refusal.invalid("the log is unreadable")));
     }
     Map<RecordKey, StoredRecord> incoming = new LinkedHashMap<>(log.get().writes());
-    incoming.put(KeyLog.stateKey(commit.key()), stateOf(commit.log()));
+    incoming.put(stateKey, stateOf(encodedLog));
     return new Result(incoming, ReplicaMessages.COMMITTED);
   }
 
   private ReplicaMetadata.KeyPromise promise(
-      ReplicaRequest.PrepareKey prepare, RecordReader records, boolean isComplete) {
+      ReplicaRequest.PrepareKey prepare, RecordReader records) {
     KeySelection selection = prepare.selection();
-    Optional<StoredRecord> state = records.read(KeyLog.stateKey(selection.key()));
+    Optional<StoredRecord> state = records.read(stateKey);
     long viewUnixMillis = prepare.viewUnixMillis();
     long now = viewUnixMillis / 1_000;
     long logBytes = state.map(record -> record.payload().size()).orElse(0);
     return new ReplicaMetadata.KeyPromise(
-        new ReplicaMetadata.Vote(RecordVersion.NONE, isComplete, state, Optional.empty()),
-        statusOf(selection.key(), records::read, records::readHeader, now).holds(),
+        new ReplicaMetadata.Vote(RecordVersion.NONE, isComplete(), state, Optional.empty()),
+        statusOf(selection.key(), unused -> state, records::readHeader, now).holds(),
         view(
             selection,
             prepare.detail(),

@@ -265,7 +265,7 @@ class CompareAndSetCoordinationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aTurnThatIsNotUsedDelaysOneWriteByItsLength(boolean isSingle) {
-    replicas.isSingle = isSingle;
+    replicas.replicaCount = isSingle ? 1 : 5;
     assertEquals(Outcome.CONFLICT, outcomeIf(1, Condition.NEVER, 900));
     assertEquals(Outcome.APPLIED, outcomeOf(2));
     assertEquals(
@@ -283,7 +283,7 @@ class CompareAndSetCoordinationTest {
 
   @Test
   void aSingleReplicaDecidesInOneCallAndBallotsFindItsDecision() {
-    replicas.isSingle = true;
+    replicas.replicaCount = 1;
     assertEquals(Outcome.APPLIED, outcomeOf(1));
     assertEquals(1, replicas.calls);
     replicas.declines = true;
@@ -293,7 +293,7 @@ class CompareAndSetCoordinationTest {
 
   @Test
   void aLocalDecisionOutbidsABallotThatIsUnderWay() {
-    replicas.isSingle = true;
+    replicas.replicaCount = 1;
     replicas.declines = true;
     replicas.isLost =
         ask -> {

@@ -67,7 +67,7 @@ class FullDiskCoordinationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLockIsDefendedRenewedAndReleased(boolean isSingle) {
-    replicas.isSingle = isSingle;
+    replicas.replicaCount = isSingle ? 1 : 5;
     Condition taken = takeLock();
     fill(5, Level.DELETES_AND_TTLS);
 
@@ -79,7 +79,7 @@ class FullDiskCoordinationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aLockIsReleasedEvenIfItCanNoLongerBeRenewed(boolean isSingle) {
-    replicas.isSingle = isSingle;
+    replicas.replicaCount = isSingle ? 1 : 5;
     Condition taken = takeLock();
     fill(5, Level.DELETES_OF_STORED_VALUES);
 
@@ -90,7 +90,7 @@ class FullDiskCoordinationTest {
   @ParameterizedTest
   @EnumSource(names = "ALL_WRITES", mode = EnumSource.Mode.EXCLUDE)
   void theOnlyReplicaRefusesANewValueInOneCall(Level level) {
-    replicas.isSingle = true;
+    replicas.replicaCount = 1;
     fill(5, level);
 
     assertEquals(Refusal.diskFull(), replicas.refusalOf(set("new", SOON, Condition.ABSENT)));

@@ -280,7 +280,7 @@ class KeyCoordinationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anUpdateThatHasTakenSecondsDoesNotReviveAFieldThatExpiredMeanwhile(boolean isSingle) {
-    replicas.isSingle = isSingle;
+    replicas.replicaCount = isSingle ? 1 : 5;
     assertEquals(
         Outcome.APPLIED, outcomeOf(update(1, map -> map.field(A).set(A, new Expiration(NOW + 2)))));
     Operation extension = update(1, map -> map.field(A).expire(LATER));
@@ -404,7 +404,7 @@ class KeyCoordinationTest {
 
   @Test
   void anOnlyReplicaDecidesInOneCall() {
-    replicas.isSingle = true;
+    replicas.replicaCount = 1;
     Operation update = setBoth(1, "1");
     replicas.calls = 0;
 

@@ -83,8 +83,8 @@ final class VotingReplicas implements RepairBudget {
    */
   int repairPermits;
 
-  /** Whether the first holds every shard alone. */
-  boolean isSingle;
+  /** How many of the first hold every shard. Only five follow the view. */
+  int replicaCount = 5;
 
   /** Whether it makes no local decisions, like 0.5.0. */
   boolean declines;
@@ -134,13 +134,14 @@ final class VotingReplicas implements RepairBudget {
 
   CoordinationContext contextOf(Operation operation) {
     long nanos = now * 1_000_000_000;
+    List<Integer> first = IntStream.range(0, replicaCount).boxed().toList();
     return new CoordinationContext(
         view.schedule().effectiveVersion(nanos),
         now,
-        isSingle ? new MajorityQuorum(List.of(0)) : Quorum.of(view, operation, nanos),
-        isSingle
-            ? ReadPlan.ofAll(List.of(0))
-            : new ReadPlan(List.of(0, 1, 2, 3, 4), 3, Duration.ofMillis(80)),
+        replicaCount < 5 ? new MajorityQuorum(first) : Quorum.of(view, operation, nanos),
+        replicaCount == 1
+            ? ReadPlan.ofAll(first)
+            : new ReadPlan(first, MajorityQuorum.majorityOf(replicaCount), Duration.ofMillis(80)),
         this);
   }
 

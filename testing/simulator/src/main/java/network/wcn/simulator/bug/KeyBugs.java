@@ -7,6 +7,9 @@ import network.wcn.simulator.world.World;
 
 /** Lists the {@link SeededBugs} of atomic keys. */
 final class KeyBugs {
+  private static final SimulationSettings THREE_REPLICAS =
+      SimulationSettings.DEFAULT.withOperators(3);
+
   static final List<SeededBug> ALL =
       List.of(
           bug(
@@ -14,7 +17,7 @@ final class KeyBugs {
               1,
               "KeyAcceptor",
               "Acceptor.isOutbid(",
-              "vote instanceof ReplicaRequest.PrepareKey && Acceptor.isOutbid("),
+              "request instanceof ReplicaRequest.PrepareKey && Acceptor.isOutbid("),
           bug(
               "anUncommittedUpdateIsDropped",
               0,
@@ -88,7 +91,34 @@ final class KeyBugs {
                   "false")
               .under(Hazard.LATE_GATEWAYS),
           bug("aRangeWriteIsNeverSwept", 15, "MapSweep", "!sweep.version.isNone()", "false")
-              .under(Hazard.RANGE_WRITES));
+              .under(Hazard.RANGE_WRITES),
+          bug(
+                  "theFirstAcceptCommits",
+                  0,
+                  "KeyAcceptor",
+                  "accept.completesQuorum() && isComplete",
+                  "isComplete")
+              .in(THREE_REPLICAS),
+          bug(
+                  "aRejectedFirstAcceptCounts",
+                  0,
+                  "ThreeReplicaCommit",
+                  "vote.outbidBy().isNone() &&",
+                  "")
+              .in(THREE_REPLICAS),
+          bug(
+                  "oneCommitAcknowledgesAnUpdate",
+                  0,
+                  "ThreeReplicaCommit",
+                  "context.quorum().isReachedBy(holders)",
+                  "isChosen")
+              .in(THREE_REPLICAS),
+          bug(
+              "aStaleReplicaDecidesThatNothingChanges",
+              0,
+              "KeyUpdater",
+              "guesses.onNearestRead(isUsable);",
+              "if (!isUsable && run.isPresent() && run.get().missing().isEmpty()) { state = IDLE; return new UpdateEffect.Finish(run.get().outcomes()); }"));
 
   private KeyBugs() {}
 
