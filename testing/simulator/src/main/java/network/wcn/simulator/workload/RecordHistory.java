@@ -206,7 +206,8 @@ final class RecordHistory {
         continue;
       }
       for (StoredRecord expiration : issued) {
-        if (!expiration.header().version().equals(seen.version())
+        boolean hasVersion = expiration.header().version().equals(seen.version()) || (!strict && mayHaveBeenRaisedTo(seen.version()));
+if (!hasVersion
             || !expiration.header().expiration().equals(seen.expiration())) {
           continue;
         }
@@ -223,7 +224,12 @@ final class RecordHistory {
     return Optional.empty();
   }
 
-  private static StoredRecord onlyExpiration(StoredRecord record) {
+  /** A value that outvotes a stale copy of the reference gets the version after that copy's. */
+private boolean mayHaveBeenRaisedTo(RecordVersion version) {
+return issued.stream().anyMatch(write -> write.header().version().micros() + 1 == version.micros());
+}
+
+private static StoredRecord onlyExpiration(StoredRecord record) {
     return StoredRecord.bareExpiration(record.header().expiration(), record.header().version());
   }
 }
