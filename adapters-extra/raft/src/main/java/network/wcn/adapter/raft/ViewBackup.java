@@ -1,5 +1,8 @@
 package network.wcn.adapter.raft;
 
+import java.util.Optional;
+import network.wcn.domain.release.Release;
+
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
@@ -42,9 +45,13 @@ public record ViewBackup(OperatorId network, ContractView view) {
    * out.
    */
   public Bytes encodeAsGenesis() {
-    ReleaseFence fence = new ReleaseFence(ReleaseSettings.in(view.settings()).finalized());
-    return encode(fence.mark().isPresent() ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP);
-  }
+    return encode(markOf(view).isPresent() ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP);
+}
+
+/** Returns the oldest release that may read a file with {@code view}, if it is marked with one. */
+public static Optional<Release> markOf(ContractView view) {
+return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
+}
 
   private Bytes encode(CheckedFormat format) {
     return format.encode(out -> {

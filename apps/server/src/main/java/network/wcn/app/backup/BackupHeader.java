@@ -28,15 +28,9 @@ public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
   /** The newest format. It has the same layout, but releases before 0.8.0 refuse its number. */
   static final int FORMAT = 2;
 
-  /**
-   * Returns the oldest release that may read a backup of {@code view}, if it is marked with one.
-   */
-  static Optional<Release> markOf(ContractView view) {
-    return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
-  }
 
   static int formatOf(ContractView view) {
-    return markOf(view).isPresent() ? FORMAT : UNMARKED_FORMAT;
+    return ViewBackup.markOf(view).isPresent() ? FORMAT : UNMARKED_FORMAT;
   }
 
   Bytes encode() {

@@ -1,5 +1,7 @@
 package network.wcn.app.backup;
 
+import network.wcn.adapter.raft.ViewBackup;
+
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,7 +38,7 @@ public final class BackupReader {
     } catch (IOException | MalformedMessageException | DateTimeException e) {
       throw damaged(e);
     }
-    Optional<Release> needed = BackupHeader.markOf(header.view().view());
+    Optional<Release> needed = ViewBackup.markOf(header.view().view());
     if (needed.filter(ReleaseFence.OWN::isBefore).isPresent()) {
       throw new IOException("it needs release " + needed.get() + " or later; upgrade wcn");
     }

@@ -70,7 +70,7 @@ public record NetworkBackup(
       reader.read(writer::add, progress::reach);
     }
     // The header must describe the records: a restored network has the header's settings.
-    if (!BackupHeader.markOf(views.get()).equals(BackupHeader.markOf(view))) {
+    if (!ViewBackup.markOf(views.get()).equals(ViewBackup.markOf(view))) {
       throw new IOException("a release was finalized during the backup; repeat it");
     }
     writer.finish();
