@@ -37,7 +37,8 @@ import network.wcn.domain.record.RecordVersion;
  * Loading       onLoaded, the key is changed    Writing       Write
  * Loading       onLoaded, otherwise             Idle          Finish
  * Loading       onTooLarge, several steps       Loading       Load, for half of them
- * Loading       onTooLarge, one step            ReadDue       Finish, with a failure
+ * Loading       onTooLarge, one step, a hint    Loading       Load, without the hint
+ * Loading       onTooLarge, otherwise           ReadDue       Finish, with a failure
  * Writing       onApplied                       Idle          Finish or DeleteLegacyTtl
  * Writing       onRejected                      as onTooLarge
  * Writing       onConflict                      ReadDue       Retry
@@ -217,7 +218,14 @@ public final class KeyUpdater {
 
   /** Reports that the load has ended with {@link LoadEffect.TooLarge}. */
   public UpdateEffect onTooLarge(KeyTooLargeException cause, long nowNanos) {
-    return halve(expect(Loading.class), cause, nowNanos);
+    Loading loading = expect(Loading.class);
+    Wanted declared = loading.steps.wanted();
+    if (loading.steps.count() > 1 || declared.and(loading.due.needed).equals(declared)) {
+      return halve(loading, cause, nowNanos);
+    }
+    // What the step has used in an earlier run is only a hint, and may be more than it needs now.
+    state = new ReadDue(Wanted.NOTHING, loading.due.turn);
+    return load(loading.steps, nowNanos);
   }
 
   /**

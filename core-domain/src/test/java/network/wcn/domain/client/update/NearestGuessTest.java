@@ -23,6 +23,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.client.update.KeyUpdater.GuessResult;
 import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.LiveRecord;
@@ -112,5 +113,28 @@ class NearestGuessTest {
         writeOn(wanted -> withLastingFields(wanted, name(0), name(1))).update();
 
     assertThat(update.condition().selection().fields()).contains(name(0), name(1));
+  }
+
+  /** A field that is both named and leading counts twice towards the size of a read. */
+  @Test
+  void aStepIsNotTooLargeBecauseOfWhatItUsedOnAGuess() {
+    Wanted all = Wanted.WHOLE_MAP.and(Wanted.VALUES);
+    steps =
+        finalized(
+            all,
+            draft -> draft.map().names().forEach(name -> draft.map().field(name).set(ONE, HOUR)));
+    writeOn(wanted -> withLastingFields(wanted, name(0), name(1)));
+    updater.onGuessResult(GuessResult.REFUSED, 0);
+    assertThat(firstReadOf(updater.load(steps, 0))).isEqualTo(all.and(names(0, 2)));
+
+    KeyTooLargeException cause = KeyTooLargeException.ofBytes();
+
+    assertThat(firstReadOf(updater.onTooLarge(cause, 0))).isEqualTo(all);
+    assertInstanceOf(UpdateEffect.Finish.class, updater.onTooLarge(cause, 0));
+  }
+
+  private static Wanted firstReadOf(UpdateEffect effect) {
+    KeyLoad load = assertInstanceOf(UpdateEffect.Load.class, effect).load();
+    return assertInstanceOf(LoadEffect.Read.class, load.start()).wanted();
   }
 }
