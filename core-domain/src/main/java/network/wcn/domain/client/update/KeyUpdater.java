@@ -42,6 +42,7 @@ import network.wcn.domain.record.RecordVersion;
  * Writing       onApplied                       Idle          Finish or DeleteLegacyTtl
  * Writing       onRejected                      as onTooLarge
  * Writing       onConflict                      ReadDue       Retry
+ * Guessing      onFailure                       ReadDue
  * Loading       onFailure                       ReadDue
  * any other     onFailure                       Idle
  * </pre>
@@ -265,7 +266,7 @@ public final class KeyUpdater {
 
   /** Abandons the attempt, because an effect has failed. A turn that is still unused is kept. */
   public void onFailure() {
-    state = state instanceof Loading loading ? loading.due : IDLE;
+    state = switch (state) { case Guessing guessing -> guessing.due; case Loading loading -> loading.due; default -> IDLE; };
   }
 
   private UpdateEffect mustRead(Wanted needed, Optional<Turn> turn, boolean mayGuess) {

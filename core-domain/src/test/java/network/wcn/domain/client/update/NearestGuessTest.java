@@ -137,4 +137,15 @@ class NearestGuessTest {
     KeyLoad load = assertInstanceOf(UpdateEffect.Load.class, effect).load();
     return assertInstanceOf(LoadEffect.Read.class, load.start()).wanted();
   }
+
+@Test
+void anUnusedTurnSurvivesAFailedNearestRead() {
+writeOn(Examples::absent);
+updater.onGuessResult(GuessResult.CONFLICT, 10_000_000);
+updater.load(steps, 0);
+
+updater.onFailure();
+
+assertThat(writeOn(Examples::absent).turn()).isPresent();
+}
 }
