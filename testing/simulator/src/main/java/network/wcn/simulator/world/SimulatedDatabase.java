@@ -130,7 +130,7 @@ public final class SimulatedDatabase {
     updateOwnershipStatus();
   }
 
-  ReferenceOrigin origin() {
+  public ReferenceOrigin origin() {
     origin = origin.copiedNoLaterThan(clock.unixSeconds());
     return origin;
   }
