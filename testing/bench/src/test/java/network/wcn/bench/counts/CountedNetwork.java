@@ -1,13 +1,7 @@
 package network.wcn.bench.counts;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.sun.tools.attach.AttachNotSupportedException;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,14 +38,22 @@ final class CountedNetwork implements AutoCloseable {
   /** Background scans allocate megabytes in bursts. The median of short windows leaves them out. */
   private static final int WINDOW_OPERATIONS = 100;
 
-  /** The work of all machines for one operation. The last three are calls of RocksDB. */
+  private static final int ROUND_SAMPLES = 9;
+
+  /** The work of all machines for one operation. The last four are calls of RocksDB. */
   record Counts(
-      double allocatedBytes, double wakeUps, double lookups, double seeks, double writes) {}
+      double allocatedBytes,
+      double wakeUps,
+      double committerMicros,
+      double remoteCalls,
+      double lookups,
+      double seeks,
+      double writes,
+      double syncs) {}
 
   private final Workspace place;
-  private final Socket gateway = new Socket();
+  private final CountedCaller caller = new CountedCaller();
   private final List<CountedServer> servers = new ArrayList<>();
-  private long sequence;
 
   CountedNetwork(Workspace place) {
     this.place = place;
@@ -76,28 +78,30 @@ final class CountedNetwork implements AutoCloseable {
           new CountedServer(processes.get(machine).pid(), Machines.metricsPort(basePort, machine)));
     }
     String _ = place.awaitPort(Machines.host(0), basePort + GATEWAY_OFFSET, processes);
-    gateway.connect(
-        new InetSocketAddress(InetAddress.getLoopbackAddress(), basePort + GATEWAY_OFFSET));
-    gateway.setSoTimeout(60_000);
+    caller.connect(basePort + GATEWAY_OFFSET);
   }
 
-  /** Sends pipelines of all commands, so that the JIT compiles their code. */
-  void warmUp(Duration time) throws IOException {
+  /** Sends pipelines of the commands, so that the JIT compiles their code. */
+  void warmUp(List<CountedCommand> commands, Duration time) throws IOException {
+    for (CountedCommand command : commands) {
+      caller.prepare(command, command.usualValueBytes);
+    }
     Deadline end = Deadline.after(Ticker.system(), time);
     while (!end.hasPassed(Ticker.system())) {
-      for (CountedCommand command : CountedCommand.values()) {
-        send(command, command.usualValueBytes, CountedCommand.KEYS);
+      for (CountedCommand command : commands) {
+        caller.send(command, command.usualValueBytes, CountedCommand.KEYS);
         for (int i = 0; i < 20; i++) {
-          send(command, command.usualValueBytes, 1);
+          caller.send(command, command.usualValueBytes, 1);
         }
       }
     }
   }
 
   Counts count(CountedCommand command, int valueBytes, int minOperations) throws IOException {
-    send(CountedCommand.SET, valueBytes, CountedCommand.KEYS);
-    int _ = run(command, valueBytes, 1);
+    caller.prepare(command, valueBytes);
+    int _ = run(command, valueBytes, CountedCommand.KEYS);
     List<PrometheusText> before = metrics();
+    long committerNanosBefore = committerCpuNanos();
     Map<Path, Long> wakeUpsBefore = wakeUps();
     List<Long> bytesByWindow = new ArrayList<>();
     Deadline end = Deadline.after(Ticker.system(), MIN_LOAD_TIME);
@@ -118,15 +122,32 @@ final class CountedNetwork implements AutoCloseable {
     return new Counts(
         medianBytes / WINDOW_OPERATIONS,
         wakeUps / operations,
+        (committerCpuNanos() - committerNanosBefore) / 1e3 / operations,
+        RemoteCalls.between(before, after).total() / operations,
         calls.applyAsDouble("wcn_rocksdb_number_keys_read"),
         calls.applyAsDouble("wcn_rocksdb_number_db_seek"),
-        calls.applyAsDouble("wcn_rocksdb_write_self"));
+        calls.applyAsDouble("wcn_rocksdb_write_self"),
+        calls.applyAsDouble("wcn_rocksdb_wal_synced"));
+  }
+
+  /** Returns the median of the rounds of single operations. Call it after {@link #count}. */
+  double countRounds(CountedCommand command, int valueBytes) throws IOException {
+    List<Double> rounds = new ArrayList<>();
+    List<PrometheusText> before = metrics();
+    while (rounds.size() < ROUND_SAMPLES) {
+      caller.send(command, valueBytes, 1);
+      List<PrometheusText> after = metrics();
+      rounds.add(RemoteCalls.between(before, after).rounds());
+      before = after;
+    }
+    Collections.sort(rounds);
+    return rounds.get(ROUND_SAMPLES / 2);
   }
 
   private long allocatedInWindow(CountedCommand command, int valueBytes) throws IOException {
     long before = allocatedBytes();
     for (int i = 0; i < WINDOW_OPERATIONS; i++) {
-      send(command, valueBytes, 1);
+      caller.send(command, valueBytes, 1);
     }
     return allocatedBytes() - before;
   }
@@ -134,7 +155,7 @@ final class CountedNetwork implements AutoCloseable {
   /** Counts the system calls per operation with strace, which slows the servers down. */
   double countSystemCalls(CountedCommand command, int minOperations)
       throws IOException, InterruptedException {
-    send(CountedCommand.SET, command.usualValueBytes, CountedCommand.KEYS);
+    caller.prepare(command, command.usualValueBytes);
     ProcessBuilder trace =
         new ProcessBuilder(
             "strace", "--follow-forks", "--summary-only", "--summary-columns=calls,name");
@@ -153,19 +174,13 @@ final class CountedNetwork implements AutoCloseable {
     Deadline end = Deadline.after(Ticker.system(), MIN_LOAD_TIME);
     int operations = 0;
     for (; operations < minOperations || !end.hasPassed(Ticker.system()); operations++) {
-      send(command, valueBytes, 1);
+      caller.send(command, valueBytes, 1);
     }
     return operations;
   }
 
-  private void send(CountedCommand command, int valueBytes, int pipelined) throws IOException {
-    String value = "v".repeat(valueBytes);
-    for (int i = 0; i < pipelined; i++) {
-      gateway.getOutputStream().write(command.request(sequence++, value));
-    }
-    String replies = command.reply(value).repeat(pipelined);
-    assertThat(new String(gateway.getInputStream().readNBytes(replies.length()), US_ASCII))
-        .isEqualTo(replies);
+  private long committerCpuNanos() {
+    return servers.stream().mapToLong(CountedServer::committerCpuNanos).sum();
   }
 
   private long allocatedBytes() {
@@ -191,7 +206,7 @@ final class CountedNetwork implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (place) {
-      gateway.close();
+      caller.close();
       for (CountedServer server : servers) {
         server.close();
       }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.management.remote.JMXConnector;
 import javax.management.remote.JMXConnectorFactory;
 import javax.management.remote.JMXServiceURL;
@@ -51,6 +52,15 @@ final class CountedServer implements AutoCloseable {
 
   long allocatedBytes() {
     return threads.getTotalThreadAllocatedBytes();
+  }
+
+  /** Returns the CPU time of the database's committer thread, including that in the kernel. */
+  long committerCpuNanos() {
+    return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
+        .filter(thread -> thread != null && thread.getThreadName().equals("committer"))
+        .mapToLong(thread -> threads.getThreadCpuTime(thread.getThreadId()))
+        .findAny()
+        .orElseThrow();
   }
 
   /** Returns how often each thread has waited for a socket, the disk or another thread. */
