@@ -20,6 +20,11 @@ func connectEtcd(endpoints []string) ([]store, error) {
 			_, err := client.Put(ctx, key, string(value))
 			return err
 		},
+		setIfAbsent: func(ctx context.Context, key string, value []byte) error {
+			isAbsent := etcd.Compare(etcd.CreateRevision(key), "=", 0)
+			response, err := client.Txn(ctx).If(isAbsent).Then(etcd.OpPut(key, string(value))).Commit()
+			return lockError(err == nil && response.Succeeded, err)
+		},
 		increment: func(ctx context.Context) error { return addOne(ctx, client) },
 	}}, err
 }

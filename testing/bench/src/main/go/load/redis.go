@@ -50,7 +50,10 @@ func connectRedis(endpoints []string) ([]store, error) {
 				return client.Set(ctx, key, value, ttl).Err()
 			},
 			setIfAbsent: func(ctx context.Context, key string, value []byte) error {
-				return client.SetNX(ctx, key, value, ttl).Err()
+				return lockError(client.SetNX(ctx, key, value, ttl).Result())
+			},
+			setFields: func(ctx context.Context, key string, fields map[string]any) error {
+				return client.HSet(ctx, key, fields).Err()
 			},
 			limitRate: func(ctx context.Context, key string) error {
 				return rateLimiter.Run(ctx, client, []string{key}, ttl.Milliseconds()).Err()

@@ -16,7 +16,7 @@ import network.wcn.bench.compare.Comparison;
 import network.wcn.bench.compare.Contender;
 import network.wcn.bench.compare.Load;
 import network.wcn.bench.compare.Schedule;
-import network.wcn.bench.load.LoadClient;
+import network.wcn.bench.load.JavaClient;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.devnet.ProjectDirectory;
 import picocli.CommandLine.Command;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
           + " five-member cluster of each on this machine in turn, and measures it cold and"
           + " warm under the same workloads.",
       "With --stores, also compares the gateway of one machine with Valkey and Kvrocks, and of three with Cassandra.",
-      "The WCN servers run with the Java options of the packages. The defaults take about 25 minutes."
+      "The WCN servers run with the Java options of the packages. The defaults take about 30 minutes."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit status: 0 success, 1 failure, 2 usage error."})
@@ -181,7 +181,7 @@ final class CompareCommand implements Callable<Integer> {
     return comparison.hasFailures() ? ExitStatus.FAILED : ExitStatus.DONE;
   }
 
-  private static LoadClient connectLibrary(Path file) {
+  private static JavaClient connectLibrary(Path file) {
     return NetworkFile.read(file)
         .clientConfig()
         .map(Route.COORDINATOR::connect)

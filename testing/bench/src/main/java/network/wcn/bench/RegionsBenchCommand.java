@@ -11,8 +11,9 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.bench.load.AtomicCallers;
 import network.wcn.bench.load.Callers;
-import network.wcn.bench.load.LoadClient;
+import network.wcn.bench.load.JavaClient;
 import network.wcn.bench.load.LoadSettings;
 import network.wcn.bench.load.LoadStatistics;
 import network.wcn.bench.load.OperationKind;
@@ -31,13 +32,14 @@ import picocli.CommandLine.Option;
     description = {
       "Measures reads and writes of the Java client from each region of a devnet, through a "
           + "coordinator and with direct calls, and checks every answer.",
+      "If the devnet is finalized, it also measures a lock and an atomic write of a field.",
       "The \"limit\" column is the lowest possible latency of a quorum: the round trip to the"
           + " nearest majority of a key's replicas."
     },
     mixinStandardHelpOptions = true,
     footer = {"", "Exit status: 0 success, 1 failed or a wrong answer, 2 usage error."})
 final class RegionsBenchCommand implements Callable<Integer> {
-  private static final String COLUMNS = "%-7s %-12s %-9s %8s %8s %8s %9s %7s %7s";
+  private static final String COLUMNS = "%-7s %-12s %-11s %8s %8s %8s %9s %7s %7s";
   private static final int RECORDS_PER_CALLER = 8;
   private static final int VALUE_BYTES = 1_024;
 
@@ -70,7 +72,7 @@ final class RegionsBenchCommand implements Callable<Integer> {
   private boolean isNearest;
 
   private record Row(
-      Region region, Route route, OperationKind kind, Duration limit, LoadStatistics figures) {
+      Region region, Route route, String kind, Duration limit, LoadStatistics figures) {
     String text() {
       double median = figures.percentileMillis(50);
       return COLUMNS.formatted(
@@ -150,18 +152,38 @@ final class RegionsBenchCommand implements Callable<Integer> {
     Callers callers =
         new Callers(callerCount, DevnetFile.read(file).clientNamespaces().getFirst(), settings);
     List<Row> rows = new ArrayList<>();
-    try (LoadClient client = route.connect(file)) {
+    try (JavaClient client = route.connect(file)) {
       LoadStatistics figures = callers.fill(client, true, false);
       callers.runFor(WARM_UP, callerCount, client, figures, Optional.of(OperationKind.GET));
       figures.resetLatencies();
       for (OperationKind kind : List.of(OperationKind.GET, OperationKind.SET)) {
         callers.runFor(
             Duration.ofSeconds(seconds), callerCount, client, figures, Optional.of(kind));
-        rows.add(new Row(region, route, kind, limit, figures));
+        rows.add(new Row(region, route, kind.toString(), limit, figures));
         output.printText(rows.getLast().text());
         figures = new LoadStatistics();
       }
+      if (route == Route.COORDINATOR) {
+        rows.addAll(measureUpdates(client, region, limit));
+      }
     }
     return rows;
+  }
+
+  /** Measures atomic updates, which always go through a coordinator. */
+  private List<Row> measureUpdates(JavaClient client, Region region, Duration limit)
+      throws InterruptedException {
+    AtomicCallers callers = new AtomicCallers(client, callerCount);
+    if (!callers.isSupported()) {
+      output.note("To measure atomic updates too, first run: wcn admin release finalize");
+      return List.of();
+    }
+    Duration duration = Duration.ofSeconds(seconds);
+    Row lock = new Row(region, Route.COORDINATOR, "lock", limit, callers.takeLocks(duration));
+    output.printText(lock.text());
+    Row field =
+        new Row(region, Route.COORDINATOR, "atomic_hset", limit, callers.setFields(duration));
+    output.printText(field.text());
+    return List.of(lock, field);
   }
 }

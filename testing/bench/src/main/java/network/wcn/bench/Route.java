@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.function.Function;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.bench.load.JavaClient;
-import network.wcn.bench.load.LoadClient;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
@@ -30,14 +29,14 @@ enum Route {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
 
   /** Connects to the devnet of a {@code devnet.json}, as its client. */
-  LoadClient connect(Path file) {
+  JavaClient connect(Path file) {
     Namespace namespace = DevnetFile.read(file).clientNamespaces().getFirst();
     return connect(
         builderForDevnet(file), client -> client.namespace(namespace), "wcn devnet status");
   }
 
   /** Connects to a new namespace, as the client of a {@code devnet.json} or {@code client.json}. */
-  LoadClient connect(Path file, NamespaceKind kind) {
+  JavaClient connect(Path file, NamespaceKind kind) {
     return NetworkFile.read(file)
         .clientConfig()
         .map(config -> connect(builderForConfig(config), kind::open, "wcn network status"))
@@ -45,7 +44,7 @@ enum Route {
   }
 
   /** Connects as the client of a {@code client.json} that names a namespace. */
-  LoadClient connect(ClientConfig config) {
+  JavaClient connect(ClientConfig config) {
     return connect(builderForConfig(config), WcnClient::records, "wcn network status");
   }
 
@@ -64,7 +63,7 @@ enum Route {
     return WcnClient.builder().config(config);
   }
 
-  private LoadClient connect(
+  private JavaClient connect(
       WcnClientBuilder builder, Function<WcnClient, Records> records, String statusCommand) {
     String advice = "; \"" + statusCommand + "\" shows what is running";
     try {

@@ -11,6 +11,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.ProgressLine;
+import network.wcn.bench.load.JavaClient;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.port.storage.engine.FileTree;
 
@@ -29,7 +30,7 @@ public final class Comparison {
    *     call
    */
   public record Clients(
-      Function<Path, LoadClient> library, Function<Path, LoadClient> streamPerCall) {}
+      Function<Path, JavaClient> library, Function<Path, LoadClient> streamPerCall) {}
 
   /**
    * The directories and programs that the contenders use.

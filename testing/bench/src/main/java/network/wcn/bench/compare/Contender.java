@@ -34,9 +34,10 @@ public enum Contender {
           || ((this == VALKEY || this == KVROCKS) && load != Load.READS_BESIDE_SCRIPTS);
     }
     return switch (this) {
-      case SERVER, SEPARATE, REFERENCE -> load != Load.LOCKS_100;
-      case ETCD -> load != Load.LOCKS_100 && !load.hasMaps();
-      case GATEWAY_1, VALKEY, KVROCKS, GATEWAY_3, CASSANDRA -> !load.hasMaps();
+      case SERVER -> true;
+      // A new devnet is not finalized, so it has no atomic keys.
+      case SEPARATE, REFERENCE -> !load.isLocks();
+      case ETCD, GATEWAY_1, VALKEY, KVROCKS, GATEWAY_3, CASSANDRA -> !load.hasMaps();
     };
   }
 

@@ -41,7 +41,7 @@ record GoClientStore(
         load,
         "-duration=" + duration.toMillis() + "ms",
         "-callers=" + load.callers(),
-        "-lock=" + (load == Load.LOCKS_100),
+        "-lock=" + load.isLocks(),
         "-script=" + (load == Load.SCRIPTS_100),
         "-endless-scripts=" + (load == Load.READS_BESIDE_SCRIPTS));
   }
@@ -53,11 +53,13 @@ record GoClientStore(
   }
 
   private Outcome generate(Load load, String... options) throws IOException, InterruptedException {
+    Mix.Keys keys = load.mix().keys();
     return generate(
         Stream.concat(
             Stream.of(options),
             Stream.of(
-                "-keys=" + load.mix().keys().records(),
+                "-keys=" + (load.hasMaps() ? keys.maps() : keys.records()),
+                "-fields=" + keys.fields(),
                 "-reads="
                     + (load.isOnlyReads()
                         ? 100

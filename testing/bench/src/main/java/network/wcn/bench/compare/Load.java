@@ -13,7 +13,10 @@ public enum Load {
   READS_100(100),
   WRITES_100(100),
   /** Writes a new key if it is absent. */
+  LOCKS_1(1),
   LOCKS_100(100),
+  /** Overwrites one field of a small hash with {@code HSET}. */
+  HASHES_100(100),
   FIELDS_100(100),
   MAPS_16(16),
   MAPS_400(400),
@@ -45,14 +48,27 @@ public enum Load {
           READS_10,
           READS_BESIDE_SCRIPTS ->
           Mix.RECORDS;
-      case WRITES_100, LOCKS_100, SCRIPTS_100 -> Mix.WRITES;
+      case WRITES_100, LOCKS_1, LOCKS_100, SCRIPTS_100 -> Mix.WRITES;
+      case HASHES_100 -> Mix.HASHES;
       case FIELDS_100 -> Mix.FIELDS;
       case MAPS_16, MAPS_400 -> Mix.MAPS;
     };
   }
 
+  boolean isLocks() {
+    return this == LOCKS_1 || this == LOCKS_100;
+  }
+
+  /** Returns the load that warms servers up for this one. One caller makes too few operations. */
+  Load forWarmUp() {
+    if (isLocks()) {
+      return LOCKS_100;
+    }
+    return this == RECORDS_1 ? RECORDS_100 : this;
+  }
+
   boolean isOnlyForRedis() {
-    return this == SCRIPTS_100 || isOnlyReads();
+    return this == HASHES_100 || this == SCRIPTS_100 || isOnlyReads();
   }
 
   boolean isOnlyReads() {

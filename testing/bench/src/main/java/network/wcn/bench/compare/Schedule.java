@@ -59,15 +59,8 @@ public record Schedule(
     return rounds;
   }
 
-  /**
-   * Returns the warm-up steps. A single caller makes too few operations, so 100 callers replace it.
-   */
   private List<Step> warmUpFor(List<Load> warmLoads) {
-    List<Load> turns =
-        warmLoads.stream()
-            .map(load -> load == Load.RECORDS_1 ? Load.RECORDS_100 : load)
-            .distinct()
-            .toList();
+    List<Load> turns = warmLoads.stream().map(Load::forWarmUp).distinct().toList();
     List<Step> steps = new ArrayList<>();
     for (Duration left = warmUp; left.isPositive(); left = left.minus(WARM_UP_TURN)) {
       Duration turn = left.compareTo(WARM_UP_TURN) < 0 ? left : WARM_UP_TURN;

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.bench.load.AtomicCallers;
+import network.wcn.bench.load.JavaClient;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.SharedKeyCallers;
 import network.wcn.cli.file.NetworkFile;
@@ -21,7 +23,7 @@ final class WcnStore implements Store {
 
   private final List<ProcessHandle> processes;
   private final Namespace namespace;
-  private final LoadClient library;
+  private final JavaClient library;
   private final LoadClient streamPerCall;
 
   private WcnStore(List<ProcessHandle> processes, Path config, Comparison.Clients clients) {
@@ -77,6 +79,10 @@ final class WcnStore implements Store {
 
   @Override
   public Outcome run(Load load, Duration duration) throws InterruptedException {
+    if (load.isLocks()) {
+      long beganNanos = System.nanoTime();
+      return Outcome.of(new AtomicCallers(library, load.callers()).takeLocks(duration), beganNanos);
+    }
     SharedKeyCallers callers = new SharedKeyCallers(load.mix(), namespace);
     LoadClient client =
         load.hasMaps() ? streamPerCall.withCallTimeout(REFERENCE_CALL_TIMEOUT) : library;

@@ -35,6 +35,10 @@ public final class JavaClient implements LoadClient {
     this.records = records;
   }
 
+  Records records() {
+    return records;
+  }
+
   @Override
   public Answer ask(Operation operation) {
     try {

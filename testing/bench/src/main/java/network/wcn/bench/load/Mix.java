@@ -33,6 +33,9 @@ public record Mix(Keys keys, Map<OperationKind, Integer> percents) {
 
   public static final Mix WRITES = new Mix(SINGLE_RECORDS, Map.of(SET, 100));
 
+  /** Writes of single fields in many small maps. */
+  public static final Mix HASHES = new Mix(new Keys("hashes", 0, 4_000, 8, 100), Map.of(HSET, 100));
+
   /** Reads and writes, mostly of fields, without pages and counts. */
   public static final Mix FIELDS =
       new Mix(new Keys("fields", 500, 10, 100, 100), Map.of(GET, 16, HGET, 64, SET, 4, HSET, 16));

@@ -40,6 +40,21 @@ class ScheduleTest {
   }
 
   @Test
+  void etcdAndOurServersTakeLocksAndOnlyRedisServersTakeHashes() {
+    Duration second = Duration.ofSeconds(1);
+    Schedule schedule =
+        new Schedule(List.of(Load.LOCKS_1, Load.HASHES_100), second, second, second, second, 1);
+    Step lock = step(Load.LOCKS_1, 1);
+
+    assertEquals(List.of(new Round(List.of(lock), lock)), schedule.roundsOf(Contender.ETCD));
+    assertEquals(
+        List.of(new Round(List.of(step(Load.LOCKS_100, 1), lock), lock)),
+        schedule.roundsOf(Contender.SERVER));
+    assertEquals(
+        step(Load.HASHES_100, 1), schedule.roundsOf(Contender.VALKEY).getLast().measured());
+  }
+
+  @Test
   void etcdGetsNoWarmUpAndNoMaps() {
     assertEquals(
         List.of(
