@@ -71,11 +71,11 @@ enum AtomicMode implements KeyMode {
 
   @Override
   public StoredHash.Head head(StoredHash hash) {
-    return hash.store()
-        .readAt(
-            hash.stored(),
-            Wanted.NOTHING,
-            key -> new StoredHash.Head(key.map().isSet(), key.map().expiration()));
+    return hash.store().readAt(hash.stored(), Wanted.NOTHING, key -> headOf(key.map()));
+  }
+
+  private static StoredHash.Head headOf(MapDraft map) {
+    return new StoredHash.Head(map.isSet(), map.expiration());
   }
 
   @Override
@@ -98,7 +98,16 @@ enum AtomicMode implements KeyMode {
 
   @Override
   public void copy(StoredHash from, StoredHash to) {
-    StoredHash.Head head = head(from);
+    // Pages can show a hash for a moment after it has expired, when its TTL and type are gone.
+    from.store()
+        .readAt(
+            from.stored(),
+            Wanted.NOTHING,
+            key -> Optional.of(key.map()).filter(MapDraft::exists).map(AtomicMode::headOf))
+        .ifPresent(head -> copyPages(from, head, to));
+  }
+
+  private static void copyPages(StoredHash from, StoredHash.Head head, StoredHash to) {
     from.forEachPage(read -> {
       List<MapEntry> page = from.withOwnTtls(head, read);
       change(
