@@ -1,8 +1,5 @@
 package network.wcn.domain.draft;
 
-import java.util.TreeSet;
-import java.util.NavigableSet;
-
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -11,9 +8,11 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -49,7 +48,7 @@ final class ReadSet {
   private final Set<Bytes> usedFields = new LinkedHashSet<>();
   private long usedNameBytes;
   private int usedLeadingCount;
-private boolean areLeadingChecked;
+  private boolean areLeadingChecked;
   private boolean usesValues;
   private boolean usesVersions;
   private Optional<Wanted> missing = Optional.empty();
@@ -276,25 +275,25 @@ private boolean areLeadingChecked;
       boolean isSmallReadEnough =
           Math.max(count - 1, loadedCount) < Wanted.SMALL_MAP.leadingCount();
       throw notLoaded(isSmallReadEnough ? Wanted.SMALL_MAP : Wanted.WHOLE_MAP);
-}
-if (!areLeadingChecked && !doNamedAgreeWithLeading()) {
-throw notLoaded(Wanted.NOTHING);
-}
-areLeadingChecked = true;
-}
+    }
+    if (!areLeadingChecked && !doNamedAgreeWithLeading()) {
+      throw notLoaded(Wanted.NOTHING);
+    }
+    areLeadingChecked = true;
+  }
 
-/** A plain write or a compare-and-set can come between the scan and the read of a named field. */
-private boolean doNamedAgreeWithLeading() {
-NavigableSet<Bytes> scanned = new TreeSet<>(FieldOrder.INSTANCE);
-snapshot.leading().forEach(entry -> scanned.add(entry.field()));
-for (Bytes name : loaded.selection().fields()) {
-boolean isInScan = snapshot.isWholeMap() || scanned.ceiling(name) != null;
-if (isInScan && scanned.contains(name) != peek(name).isPresent()) {
-return false;
-}
-}
-return true;
-}
+  /** A plain write or a compare-and-set can come between the scan and the read of a named field. */
+  private boolean doNamedAgreeWithLeading() {
+    NavigableSet<Bytes> scanned = new TreeSet<>(FieldOrder.INSTANCE);
+    snapshot.leading().forEach(entry -> scanned.add(entry.field()));
+    for (Bytes name : loaded.selection().fields()) {
+      boolean isInScan = snapshot.isWholeMap() || scanned.ceiling(name) != null;
+      if (isInScan && scanned.contains(name) != peek(name).isPresent()) {
+        return false;
+      }
+    }
+    return true;
+  }
 
   Wanted used() {
     return new Wanted(

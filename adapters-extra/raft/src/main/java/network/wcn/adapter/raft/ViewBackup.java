@@ -1,12 +1,11 @@
 package network.wcn.adapter.raft;
 
 import java.util.Optional;
-import network.wcn.domain.release.Release;
-
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ledger;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.voters.GroupState;
 import network.wcn.wire.MalformedMessageException;
@@ -46,12 +45,14 @@ public record ViewBackup(OperatorId network, ContractView view) {
    */
   public Bytes encodeAsGenesis() {
     return encode(markOf(view).isPresent() ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP);
-}
+  }
 
-/** Returns the oldest release that may read a file with {@code view}, if it is marked with one. */
-public static Optional<Release> markOf(ContractView view) {
-return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
-}
+  /**
+   * Returns the oldest release that may read a file with {@code view}, if it is marked with one.
+   */
+  public static Optional<Release> markOf(ContractView view) {
+    return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
+  }
 
   private Bytes encode(CheckedFormat format) {
     return format.encode(out -> {

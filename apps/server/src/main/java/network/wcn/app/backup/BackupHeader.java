@@ -1,14 +1,10 @@
 package network.wcn.app.backup;
 
 import java.time.Instant;
-import java.util.Optional;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
-import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
-import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -27,7 +23,6 @@ public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
 
   /** The newest format. It has the same layout, but releases before 0.8.0 refuse its number. */
   static final int FORMAT = 2;
-
 
   static int formatOf(ContractView view) {
     return ViewBackup.markOf(view).isPresent() ? FORMAT : UNMARKED_FORMAT;

@@ -1,13 +1,12 @@
 package network.wcn.app.backup;
 
-import network.wcn.adapter.raft.ViewBackup;
-
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.DateTimeException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;

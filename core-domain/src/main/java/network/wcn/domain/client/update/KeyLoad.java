@@ -31,7 +31,8 @@ import network.wcn.domain.replication.admission.RequestLimits;
 public final class KeyLoad {
   /**
    * How many times the same read may be repeated. A repeat is needed if a map's first fields expire
-   * during the read, so that too few live fields are returned, or if a plain write makes its parts disagree.
+   * during the read, so that too few live fields are returned, or if a plain write makes its parts
+   * disagree.
    */
   private static final int MAX_REPEATS = 8;
 

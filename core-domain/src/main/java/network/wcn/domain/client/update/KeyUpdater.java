@@ -266,7 +266,12 @@ public final class KeyUpdater {
 
   /** Abandons the attempt, because an effect has failed. A turn that is still unused is kept. */
   public void onFailure() {
-    state = switch (state) { case Guessing guessing -> guessing.due; case Loading loading -> loading.due; default -> IDLE; };
+    state =
+        switch (state) {
+          case Guessing guessing -> guessing.due;
+          case Loading loading -> loading.due;
+          default -> IDLE;
+        };
   }
 
   private UpdateEffect mustRead(Wanted needed, Optional<Turn> turn, boolean mayGuess) {

@@ -1,7 +1,5 @@
 package network.wcn.domain.client.update;
 
-import network.wcn.domain.operation.MapEntry;
-
 import static network.wcn.domain.client.update.Examples.KEY;
 import static network.wcn.domain.client.update.Examples.NOW;
 import static network.wcn.domain.client.update.Examples.ONE;
@@ -26,6 +24,7 @@ import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.Test;
@@ -151,13 +150,19 @@ class KeyLoadTest {
     assertThrows(InvariantException.class, () -> load.onLegacyTtl(LegacyTtl.NONE));
   }
 
-@Test
-void aReadIsRepeatedIfItsScanHasAFieldThatIsAbsentByName() {
-Wanted wanted = names(0, 1).and(Wanted.WHOLE_MAP);
-KeyLoad load = new KeyLoad(KEY, Examples.steps(draft -> draft.map().names()), wanted, new KeyGuesses(1));
-load.start();
-LoadedKey torn = Examples.read(wanted, Optional.empty(), List.of(new MapEntry(Examples.name(0), Examples.holding(Examples.ONE))), true);
+  @Test
+  void aReadIsRepeatedIfItsScanHasAFieldThatIsAbsentByName() {
+    Wanted wanted = names(0, 1).and(Wanted.WHOLE_MAP);
+    KeyLoad load =
+        new KeyLoad(KEY, Examples.steps(draft -> draft.map().names()), wanted, new KeyGuesses(1));
+    load.start();
+    LoadedKey torn =
+        Examples.read(
+            wanted,
+            Optional.empty(),
+            List.of(new MapEntry(Examples.name(0), Examples.holding(Examples.ONE))),
+            true);
 
-assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW.unixMillis(), NOW));
-}
+    assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW.unixMillis(), NOW));
+  }
 }

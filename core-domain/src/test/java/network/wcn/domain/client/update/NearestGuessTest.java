@@ -138,14 +138,14 @@ class NearestGuessTest {
     return assertInstanceOf(LoadEffect.Read.class, load.start()).wanted();
   }
 
-@Test
-void anUnusedTurnSurvivesAFailedNearestRead() {
-writeOn(Examples::absent);
-updater.onGuessResult(GuessResult.CONFLICT, 10_000_000);
-updater.load(steps, 0);
+  @Test
+  void anUnusedTurnSurvivesAFailedNearestRead() {
+    writeOn(Examples::absent);
+    updater.onGuessResult(GuessResult.CONFLICT, 10_000_000);
+    updater.load(steps, 0);
 
-updater.onFailure();
+    updater.onFailure();
 
-assertThat(writeOn(Examples::absent).turn()).isPresent();
-}
+    assertThat(writeOn(Examples::absent).turn()).isPresent();
+  }
 }

@@ -101,21 +101,21 @@ final class KeyBugs {
               .in(THREE_REPLICAS),
           bug(
                   "aRejectedFirstAcceptCounts",
-                  0,
+                  1,
                   "ThreeReplicaCommit",
                   "vote.outbidBy().isNone() &&",
                   "")
               .in(THREE_REPLICAS),
           bug(
                   "oneCommitAcknowledgesAnUpdate",
-                  0,
+                  3,
                   "ThreeReplicaCommit",
                   "context.quorum().isReachedBy(holders)",
                   "isChosen")
               .in(THREE_REPLICAS),
           bug(
               "aStaleReplicaDecidesThatNothingChanges",
-              0,
+              1,
               "KeyUpdater",
               "guesses.onNearestRead(isUsable);",
               "if (!isUsable && run.isPresent() && run.get().missing().isEmpty()) { state = IDLE; return new UpdateEffect.Finish(run.get().outcomes()); }"));

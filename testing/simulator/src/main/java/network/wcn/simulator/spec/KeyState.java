@@ -35,8 +35,10 @@ public record KeyState(KeyType type, SortedMap<String, Entry> entries, long expi
   /** Returns what has not expired at {@code now}. */
   public KeyState at(long now) {
     long earliest = expiresAt;
-for (Entry entry : entries.values()) { earliest = Math.min(earliest, entry.expiresAt); }
-if (earliest > now) {
+    for (Entry entry : entries.values()) {
+      earliest = Math.min(earliest, entry.expiresAt);
+    }
+    if (earliest > now) {
       return this;
     }
     SortedMap<String, Entry> live = new TreeMap<>(entries);

@@ -58,8 +58,11 @@ public final class Convergence {
     SimulatedNode anyNode = world.operator(0).nodes.getFirst();
     List<Integer> replicas = anyNode.view().primaryReplicas(ShardId.of(key.key())).slots();
     // A wrong clock can make a copy look like one from the reference. Reads then see no tombstones.
-boolean isMixed = world.scenario.isMixed() || replicas.stream().anyMatch(slot -> world.operator(slot).database.origin().isRecent(nowUnixSeconds));
-List<Object> states = new ArrayList<>();
+    boolean isMixed =
+        world.scenario.isMixed()
+            || replicas.stream()
+                .anyMatch(slot -> world.operator(slot).database.origin().isRecent(nowUnixSeconds));
+    List<Object> states = new ArrayList<>();
     for (int replica : replicas) {
       states.add(comparableState(world.operator(replica).database, key, readKind, isMixed));
     }
@@ -95,7 +98,9 @@ List<Object> states = new ArrayList<>();
   }
 
   private Object comparableState(
-      SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind, boolean isMixed) { Optional<StoredRecord> stored = database.store.read(key); if (isMixed) {
+      SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind, boolean isMixed) {
+    Optional<StoredRecord> stored = database.store.read(key);
+    if (isMixed) {
       return stored.flatMap(record -> LiveRecord.of(record, nowUnixSeconds));
     }
     Optional<RecordHeader> header =

@@ -206,9 +206,10 @@ final class RecordHistory {
         continue;
       }
       for (StoredRecord expiration : issued) {
-        boolean hasVersion = expiration.header().version().equals(seen.version()) || (!strict && mayHaveBeenRaisedTo(seen.version()));
-if (!hasVersion
-            || !expiration.header().expiration().equals(seen.expiration())) {
+        boolean hasVersion =
+            expiration.header().version().equals(seen.version())
+                || (!strict && mayHaveBeenRaisedTo(seen.version()));
+        if (!hasVersion || !expiration.header().expiration().equals(seen.expiration())) {
           continue;
         }
         if (!strict) {
@@ -225,11 +226,12 @@ if (!hasVersion
   }
 
   /** A value that outvotes a stale copy of the reference gets the version after that copy's. */
-private boolean mayHaveBeenRaisedTo(RecordVersion version) {
-return issued.stream().anyMatch(write -> write.header().version().micros() + 1 == version.micros());
-}
+  private boolean mayHaveBeenRaisedTo(RecordVersion version) {
+    return issued.stream()
+        .anyMatch(write -> write.header().version().micros() + 1 == version.micros());
+  }
 
-private static StoredRecord onlyExpiration(StoredRecord record) {
+  private static StoredRecord onlyExpiration(StoredRecord record) {
     return StoredRecord.bareExpiration(record.header().expiration(), record.header().version());
   }
 }

@@ -451,7 +451,7 @@ public final class SimulatedNode {
               answer.accept(ReplicaMessages.NOT_UNDERSTOOD);
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
-            } else if (database.isUp()) {
+            } else if (database.isUp() && !database.isSuspended()) {
               on(new ReplicaEvent.OwnershipInvalidated(replica.run()));
               answer.accept(StorageResponse.of(DatabaseInstance.OTHER_RUN));
             }
