@@ -57,14 +57,15 @@ public final class Convergence {
   private Optional<String> findDifference(RecordKey key, Scenario.ReadKind readKind) {
     SimulatedNode anyNode = world.operator(0).nodes.getFirst();
     List<Integer> replicas = anyNode.view().primaryReplicas(ShardId.of(key.key())).slots();
-    // A wrong clock can make a copy look like one from the reference. Reads then see no tombstones.
-    boolean isMixed =
-        world.scenario.isMixed()
-            || replicas.stream()
-                .anyMatch(slot -> world.operator(slot).database.origin().isRecent(nowUnixSeconds));
+    // A wrong clock can make a copy look like one from the reference. Reads then spread no deletes.
+    if (!world.scenario.isMixed()
+        && replicas.stream()
+            .anyMatch(slot -> world.operator(slot).database.origin().isRecent(nowUnixSeconds))) {
+      return Optional.empty();
+    }
     List<Object> states = new ArrayList<>();
     for (int replica : replicas) {
-      states.add(comparableState(world.operator(replica).database, key, readKind, isMixed));
+      states.add(comparableState(world.operator(replica).database, key, readKind));
     }
     return states.stream().distinct().count() == 1 || awaitsRemoval(key, replicas)
         ? Optional.empty()
@@ -98,9 +99,9 @@ public final class Convergence {
   }
 
   private Object comparableState(
-      SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind, boolean isMixed) {
+      SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind) {
     Optional<StoredRecord> stored = database.store.read(key);
-    if (isMixed) {
+    if (world.scenario.isMixed()) {
       return stored.flatMap(record -> LiveRecord.of(record, nowUnixSeconds));
     }
     Optional<RecordHeader> header =
