@@ -130,7 +130,10 @@ final class CountedNetwork implements AutoCloseable {
         calls.applyAsDouble("wcn_rocksdb_wal_synced"));
   }
 
-  /** Returns the median of the rounds of single operations. Call it after {@link #count}. */
+  /**
+   * Returns the fewest rounds of several operations, because background calls only add to them.
+   * Call it after {@link #count}.
+   */
   double countRounds(CountedCommand command, int valueBytes) throws IOException {
     List<Double> rounds = new ArrayList<>();
     List<PrometheusText> before = metrics();
@@ -140,8 +143,7 @@ final class CountedNetwork implements AutoCloseable {
       rounds.add(RemoteCalls.between(before, after).rounds());
       before = after;
     }
-    Collections.sort(rounds);
-    return rounds.get(ROUND_SAMPLES / 2);
+    return Collections.min(rounds);
   }
 
   private long allocatedInWindow(CountedCommand command, int valueBytes) throws IOException {
