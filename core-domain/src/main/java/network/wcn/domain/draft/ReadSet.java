@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.InheritedTtls;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
@@ -323,7 +324,9 @@ final class ReadSet {
     List<MapEntry> leading = leadingEntries(usedLeadingCount);
     return KeyCondition.of(
         used,
-        new KeySnapshot(unixMillis(), header(), named, leading, leading.size() < usedLeadingCount),
+        InheritedTtls.removedFrom(
+            new KeySnapshot(
+                unixMillis(), header(), named, leading, leading.size() < usedLeadingCount)),
         usesVersions);
   }
 

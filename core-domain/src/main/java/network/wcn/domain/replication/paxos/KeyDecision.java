@@ -3,6 +3,7 @@ package network.wcn.domain.replication.paxos;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.InheritedTtls;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
@@ -16,6 +17,7 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -109,7 +111,7 @@ public record KeyDecision(
     if (request.change().isEmpty()
         || request.condition().unixMillis() != viewUnixMillis
         || viewUnixMillis > nowUnixMillis
-        || !request.condition().holdsFor(snapshot, nowUnixMillis)) {
+        || !isConditionMet(snapshot)) {
       return Optional.of(
           new Proposal(log.afterConflict(request), StorageResponse.of(Answer.Decided.CONFLICT)));
     }
@@ -117,6 +119,13 @@ public record KeyDecision(
         .refusalOfGrowth()
         .filter(unused -> needsMoreSpace(snapshot))
         .map(overQuota -> new Proposal(log.afterConflict(request), StorageResponse.of(overQuota)));
+  }
+
+  /** A client of 0.7.0 includes inherited TTLs in its fingerprint. */
+  private boolean isConditionMet(KeySnapshot snapshot) {
+    return request.condition().holdsFor(InheritedTtls.removedFrom(snapshot), nowUnixMillis)
+        || (!FormatSwitch.reliesOnHeaderTtls(request)
+            && request.condition().holdsFor(snapshot, nowUnixMillis));
   }
 
   private Proposal apply(Optional<ScannedFields> found) {

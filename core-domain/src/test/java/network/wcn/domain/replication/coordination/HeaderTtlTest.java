@@ -548,4 +548,16 @@ class HeaderTtlTest {
 
     assertThat(hash.read(MapDraft::exists)).isTrue();
   }
+
+  @Test
+  void anUpdateNoticesThatAFieldHasGotItsOwnTtlAtTheSecondOfItsHash() {
+    fillAndExpireIn(10);
+    Bytes name = Bytes.utf8("f0");
+    KeyDraft overtaken =
+        hash.draft(Wanted.NOTHING, map -> map.fieldWithOwnTtl(name).expire(hash.in(50)));
+    Expiration sameSecond = Expiration.ofUnixMillis(hash.in(10).unixSeconds() * 1_000);
+    hash.update(map -> map.fieldWithOwnTtl(name).expire(sameSecond));
+
+    assertThat(hash.store(overtaken)).isFalse();
+  }
 }
