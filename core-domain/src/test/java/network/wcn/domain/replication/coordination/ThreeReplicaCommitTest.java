@@ -80,7 +80,7 @@ class ThreeReplicaCommitTest {
   void aReplicaThatHasRejectedTheChosenLogGetsItsCommit() {
     promiseToARival(2);
     replicas.isLost =
-        ask -> ask.replica() == 0 && ask.request() instanceof ReplicaRequest.CommitKey;
+        ask -> ask.replica() != 2 && ask.request() instanceof ReplicaRequest.CommitKey;
 
     assertThat(hash.store(hset)).isTrue();
     assertThat(holders()).containsExactly(1, 2);
