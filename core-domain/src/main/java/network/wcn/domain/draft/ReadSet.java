@@ -324,7 +324,7 @@ final class ReadSet {
     List<MapEntry> leading = leadingEntries(usedLeadingCount);
     return KeyCondition.of(
         used,
-        InheritedTtls.removedFrom(
+        InheritedTtls.markedIn(
             new KeySnapshot(
                 unixMillis(), header(), named, leading, leading.size() < usedLeadingCount)),
         usesVersions);

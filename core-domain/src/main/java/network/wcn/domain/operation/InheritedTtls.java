@@ -11,27 +11,31 @@ import network.wcn.domain.record.MapHeader;
  * at the same time. A fingerprint has only the time.
  */
 public final class InheritedTtls {
+  /** Differs from {@link Expiration#NEVER}, which a plain write can have beside the TTL. */
+  private static final Expiration MARK = new Expiration(Expiration.NEVER.unixSeconds() - 1);
+
   private InheritedTtls() {}
 
-  /** Returns {@code snapshot} without the expirations that named fields inherit from its header. */
-  public static KeySnapshot removedFrom(KeySnapshot snapshot) {
+  /**
+   * Returns {@code snapshot} with a mark in place of the expirations that named fields inherit from
+   * its header.
+   */
+  public static KeySnapshot markedIn(KeySnapshot snapshot) {
     MapHeader header = snapshot.header();
     if (!header.hasHeaderTtl()) {
       return snapshot;
     }
     List<Optional<LiveRecord>> named = new ArrayList<>(snapshot.named());
     // Index 0 is the single record.
-    named
-        .subList(1, named.size())
-        .replaceAll(field -> field.map(live -> removedFrom(live, header)));
+    named.subList(1, named.size()).replaceAll(field -> field.map(live -> markedIn(live, header)));
     return new KeySnapshot(
         snapshot.unixMillis(), header, named, snapshot.leading(), snapshot.isWholeMap());
   }
 
-  private static LiveRecord removedFrom(LiveRecord field, MapHeader header) {
+  private static LiveRecord markedIn(LiveRecord field, MapHeader header) {
     return field.expiration().isDefault()
             && field.expiration().unixSeconds() == header.expiration().unixSeconds()
-        ? new LiveRecord(field.value(), Expiration.NEVER, field.version())
+        ? new LiveRecord(field.value(), MARK, field.version())
         : field;
   }
 }

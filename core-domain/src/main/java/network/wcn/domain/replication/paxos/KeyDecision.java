@@ -121,9 +121,9 @@ public record KeyDecision(
         .map(overQuota -> new Proposal(log.afterConflict(request), StorageResponse.of(overQuota)));
   }
 
-  /** A client of 0.7.0 includes inherited TTLs in its fingerprint. */
+  /** A client of 0.7.0 does not mark inherited TTLs in its fingerprint. */
   private boolean isConditionMet(KeySnapshot snapshot) {
-    return request.condition().holdsFor(InheritedTtls.removedFrom(snapshot), nowUnixMillis)
+    return request.condition().holdsFor(InheritedTtls.markedIn(snapshot), nowUnixMillis)
         || (!FormatSwitch.reliesOnHeaderTtls(request)
             && request.condition().holdsFor(snapshot, nowUnixMillis));
   }

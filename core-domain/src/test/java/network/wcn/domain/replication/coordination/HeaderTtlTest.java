@@ -560,4 +560,15 @@ class HeaderTtlTest {
 
     assertThat(hash.store(overtaken)).isFalse();
   }
+
+  @Test
+  void anUpdateNoticesThatAPermanentFieldHasComeUnderTheTtlOfItsHash() {
+    fillAndExpireIn(10);
+    hash.hset("plain", Expiration.NEVER);
+    KeyDraft overtaken =
+        hash.draft(Wanted.NOTHING, map -> map.field("plain").set(Bytes.empty(), Expiration.NEVER));
+    hash.update(map -> map.expire(hash.in(10)));
+
+    assertThat(hash.store(overtaken)).isFalse();
+  }
 }

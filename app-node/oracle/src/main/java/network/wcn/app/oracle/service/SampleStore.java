@@ -29,7 +29,8 @@ import network.wcn.wire.incentive.SamplesCodec;
  *
  * <ul>
  *   <li>{@code samples/EPOCH/HOUR.txt}: one hour's samples of all operators. The file is replaced
- *       atomically and synced after each probe round, so a crash loses at most the current round.
+ *       atomically and synced after each probe round, so a crash loses at most the rounds that the
+ *       {@link Sampler} still holds.
  *   <li>{@code reports/HASH.txt}: the samples of all oracles from which the report or the usage
  *       accounts with that hash were computed.
  *   <li>{@code signatures/DIGEST}: this oracle's signature of a report.
