@@ -186,14 +186,18 @@ final class ReadSet {
 
   /** Returns whether a live field that was loaded by name matches, and adds it to the condition. */
   boolean hasNamedField(Predicate<Bytes> matches) {
+    return findLiveNamed(matches).flatMap(this::field).isPresent();
+  }
+
+  private Optional<Bytes> findLiveNamed(Predicate<Bytes> matches) {
     for (Collection<Bytes> names : List.of(usedFields, loaded.selection().fields())) {
       for (Bytes name : names) {
         if (peek(name).isPresent() && matches.test(name)) {
-          return field(name).isPresent();
+          return Optional.of(name);
         }
       }
     }
-    return false;
+    return Optional.empty();
   }
 
   /**
@@ -201,12 +205,9 @@ final class ReadSet {
    * guess, which may come from a replica that has missed a TTL change.
    */
   Optional<Expiration> sampleExpiration() {
-    for (Collection<Bytes> names : List.of(usedFields, loaded.selection().fields())) {
-      for (Bytes name : names) {
-        if (peek(name).isPresent()) {
-          return (loaded.isGuess() ? field(name) : peek(name)).map(LiveRecord::expiration);
-        }
-      }
+    Optional<Bytes> named = findLiveNamed(unused -> true);
+    if (named.isPresent()) {
+      return named.flatMap(loaded.isGuess() ? this::field : this::peek).map(LiveRecord::expiration);
     }
     return snapshot.leading().stream()
         .findFirst()

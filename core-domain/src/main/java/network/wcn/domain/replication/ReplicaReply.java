@@ -74,8 +74,7 @@ public sealed interface ReplicaReply {
 
   /** Returns the replica's vote on an accept request. */
   default Optional<ReplicaMetadata.Vote> vote() {
-    return this instanceof Answered(StorageResponse.Succeeded(var unused, var metadata))
-            && metadata.orElse(null) instanceof ReplicaMetadata.Vote vote
+    return metadata().orElse(null) instanceof ReplicaMetadata.Vote vote
         ? Optional.of(vote)
         : Optional.empty();
   }

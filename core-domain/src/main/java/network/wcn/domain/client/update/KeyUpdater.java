@@ -19,9 +19,8 @@ import network.wcn.domain.record.RecordVersion;
  *
  * <p>An attempt first runs the steps on a guess of the key's state, which saves a quorum read: the
  * cached state, or else that of the nearest replica. If that does not help, it loads the key and
- * runs them again. After a conflict, the next write claims a {@link Turn}. That one may still rest
- * on the nearest replica, because a quorum read has to compete with the other writers until they
- * wait for the turn.
+ * runs them again. After a conflict, the next write claims a {@link Turn}. It may use the nearest
+ * replica once more, because other writers can delay a quorum read until the turn is logged.
  *
  * <pre>
  * state         event                           next state    effect

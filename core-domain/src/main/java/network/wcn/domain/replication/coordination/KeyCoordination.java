@@ -466,7 +466,7 @@ final class KeyCoordination extends Proposer {
           whenDone.run();
         };
     ReplicaRequest.AcceptKey accept = new ReplicaRequest.AcceptKey(key, ballot, encoded);
-    Runnable inTwoRounds =
+    Runnable acceptThenCommit =
         () ->
             propose(
                 accept,
@@ -478,9 +478,9 @@ final class KeyCoordination extends Proposer {
         && update.hasHeaderTtls
         && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
       // Replicas of 0.7.0 would only accept, so this waits for the same release as header TTLs.
-      proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, inTwoRounds);
+      proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, acceptThenCommit);
     } else {
-      inTwoRounds.run();
+      acceptThenCommit.run();
     }
   }
 }
