@@ -140,6 +140,23 @@ class AuditorIT {
     assertThat(ofForwarded().failed()).isZero();
   }
 
+  @Test
+  void recordsThatASwitchOfNodesRevealsCostNothing() throws InterruptedException {
+    auditUntilAllHaveAnswered();
+    forwarded.hideHeaders();
+    auditUntilAllHaveAnswered();
+
+    forwarded.switchToJavaNodes();
+    forwarded.answer(_ -> Optional.of(StorageResponse.of(new Answer.Found(Optional.empty()))));
+    while (ofForwarded().failed() < 20) {
+      Sampler.Round _ = round();
+    }
+
+    int failed = ofForwarded().failed();
+    assertThat(ofForwarded().failuresBySuspect())
+        .isEqualTo(Map.of(0, failed, 2, failed, 3, failed, 4, failed));
+  }
+
   private AuditTally ofForwarded() {
     return audits.getOrDefault(TestNetwork.operator(FORWARDED), AuditTally.NONE);
   }

@@ -4,8 +4,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +22,6 @@ import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
 
@@ -39,6 +36,8 @@ final class ForwardedAudits {
   private final int slot;
   private final Set<Bytes> auditKeys = ConcurrentHashMap.newKeySet();
   private volatile Function<PeerId, Optional<StorageResponse>> answers = _ -> Optional.empty();
+  private volatile boolean hidesHeaders;
+  private volatile boolean takesDirectCalls;
 
   ForwardedAudits(int slot) {
     this.slot = slot;
@@ -49,18 +48,23 @@ final class ForwardedAudits {
     answers = byForwarder;
   }
 
+  /** Makes the operator's database answer without metadata, like the reference. */
+  void hideHeaders() {
+    hidesHeaders = true;
+  }
+
+  void switchToJavaNodes() {
+    takesDirectCalls = true;
+  }
+
   RpcTransport around(RpcTransport real) {
-    var closed = new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve());
     return proxy(
         RpcTransport.class,
         (_, method, arguments) -> {
           if (!(arguments[0] instanceof LinkTarget target && target.api() == Api.DIRECT)) {
             return call(real, method, arguments);
           }
-          LinkSettings settings = (LinkSettings) arguments[1];
-          return target.peer().equals(LocalNetwork.nodeKey(slot).peerId())
-              ? real.dial(new LinkTarget(target.peer(), closed, Api.DIRECT), settings)
-              : around(real.dial(target, settings));
+          return around(real.dial(target, (LinkSettings) arguments[1]));
         });
   }
 
@@ -68,15 +72,29 @@ final class ForwardedAudits {
     return proxy(
         RpcLink.class,
         (_, method, arguments) -> {
+          if (!takesDirectCalls
+              && real.target().peer().equals(LocalNetwork.nodeKey(slot).peerId())
+              && Set.of("isOpen", "awaitOpen").contains(method.getName())) {
+            return false;
+          }
+          if (!method.getName().equals("callAndWait")) {
+            return call(real, method, arguments);
+          }
+          DirectRequest request =
+              DirectCodec.decodeRequest((RpcMethod) arguments[0], (Bytes) arguments[1]);
           Optional<StorageResponse> replaced =
-              method.getName().equals("callAndWait")
-                      && asksForAudit(
-                          DirectCodec.decodeRequest((RpcMethod) arguments[0], (Bytes) arguments[1]))
-                  ? answers.apply(real.target().peer())
-                  : Optional.empty();
-          return replaced.isPresent()
-              ? StorageCodec.encodeResponse(replaced.get())
-              : call(real, method, arguments);
+              asksForAudit(request) ? answers.apply(real.target().peer()) : Optional.empty();
+          StorageResponse response =
+              replaced.isPresent()
+                  ? replaced.get()
+                  : StorageCodec.decodeResponse(
+                      (RpcMethod) arguments[0], (Bytes) call(real, method, arguments));
+          return StorageCodec.encodeResponse(
+              hidesHeaders
+                      && request.replica().equals(TestNetwork.operator(slot))
+                      && response instanceof StorageResponse.Succeeded succeeded
+                  ? StorageResponse.of(succeeded.answer())
+                  : response);
         });
   }
 

@@ -28,8 +28,9 @@ import network.wcn.domain.replication.StorageResponse;
  *
  * <ul>
  *   <li>An operator that forwarded the write or the read is always a suspect.
- *   <li>Other replicas that also got the record are suspects, unless the reply would have revealed
- *       their write.
+ *   <li>All others are suspects, unless the record {@linkplain #isSecret is secret} or the reply
+ *       would have revealed their write. Any node can list the keys of a Java database, and copy
+ *       every shard during a migration.
  * </ul>
  *
  * <p>Java databases return the header of an overwritten or deleted record for a day, and such a
@@ -40,7 +41,7 @@ import network.wcn.domain.replication.StorageResponse;
  * @param dueAt when to read the record back, in Unix seconds
  * @param migrationId the cluster's latest migration when {@code otherReplicas} was determined
  * @param forwarder the slot of the operator that forwarded the write, if any
- * @param otherReplicas the slots of the other operators that got the record
+ * @param otherReplicas the slots of the other operators that got the record, or may have copied it
  */
 public record Audit(
     Operation.Set write,
@@ -102,8 +103,8 @@ public record Audit(
 
   /**
    * Returns the audit updated for {@code view}, or empty if its window has passed or the operator
-   * may have dropped the shard. A migration reveals the record to the shard's new replicas, so they
-   * are added to {@code otherReplicas} unless the record is signed.
+   * may have dropped the shard. A migration reveals every record, so the shard's next replicas are
+   * added to {@code otherReplicas} unless the record is signed.
    *
    * @param slot the slot of the audited operator
    */
@@ -121,7 +122,7 @@ public record Audit(
     if (view.migration().isPresent()) {
       view.migratingReplicas(shard).stream()
           .flatMap(next -> next.slots().stream())
-          .filter(other -> !isSigned() && !holders.contains(other))
+          .filter(other -> !isSigned() && other != slot)
           .forEach(others::add);
     } else if (latest != migrationId) {
       return Optional.empty(); // A whole migration was missed, so its joiners are unknown.
@@ -163,7 +164,12 @@ public record Audit(
    * in time.
    */
   public boolean mustBeAnswered() {
-    return isSigned() || (forwarder.isEmpty() && otherReplicas.isEmpty());
+    return isSigned() || (forwarder.isEmpty() && isSecret());
+  }
+
+  /** Returns whether only the audited operator and forwarders can know the key. */
+  public boolean isSecret() {
+    return otherReplicas.isEmpty();
   }
 
   /** Returns whether the record is in a verified namespace. */
@@ -175,14 +181,24 @@ public record Audit(
     return nowUnixSeconds - write.version().unixSeconds();
   }
 
+  /** Checks a reply in a network in which every operator is a replica of the record. */
+  public Optional<Failure> check(
+      StorageResponse.Succeeded response, Set<Integer> readForwarders, long nowUnixSeconds) {
+    return check(response, readForwarders, otherReplicas, nowUnixSeconds);
+  }
+
   /**
    * Checks the operator's reply to a read of the record, and returns the failure, if any.
    *
    * @param readForwarders the slots of all operators that were asked to forward the read, even
    *     unsuccessfully
+   * @param otherOperators all slots of the cluster except that of the audited operator
    */
   public Optional<Failure> check(
-      StorageResponse.Succeeded response, Set<Integer> readForwarders, long nowUnixSeconds) {
+      StorageResponse.Succeeded response,
+      Set<Integer> readForwarders,
+      Set<Integer> otherOperators,
+      long nowUnixSeconds) {
     Optional<LiveRecord> found =
         response.answer() instanceof Answer.Found(var record) ? record : Optional.empty();
     if (found.filter(record -> record.value().equals(write.value())).isPresent()
@@ -194,8 +210,8 @@ public record Audit(
     boolean mayHideLaterWrite =
         response.metadata().isEmpty()
             || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS;
-    if (!isSigned() && mayHideLaterWrite) {
-      suspects.addAll(otherReplicas);
+    if (!isSigned() && !isSecret() && mayHideLaterWrite) {
+      suspects.addAll(otherOperators);
     }
     return Optional.of(new Failure(found.isPresent() ? Fault.WRONG : Fault.MISSING, suspects));
   }

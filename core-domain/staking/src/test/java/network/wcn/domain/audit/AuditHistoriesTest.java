@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -104,11 +105,14 @@ class AuditHistoriesTest {
     private final SplittableRandom random;
     private final boolean isOurs;
     private final boolean isForwarded;
+    private final Set<Integer> otherOperators;
 
     Week(long seed) {
       random = new SplittableRandom(seed);
       isOurs = random.nextBoolean();
       isForwarded = random.nextBoolean();
+      otherOperators =
+          IntStream.range(1, random.nextInt(5, 21)).boxed().collect(Collectors.toSet());
     }
 
     AuditTally run(boolean hasLiar, double droppedShare) {
@@ -120,7 +124,7 @@ class AuditHistoriesTest {
     private AuditTally audit(boolean hasLiar, double droppedShare) {
       long dueAt = START + Audit.delaySeconds(random.nextDouble(), MAX_DELAY);
       var write = new Operation.Set(KEY, value(), Audit.expiration(dueAt), version(START, 0));
-      Audit audit = new Audit(write, dueAt, 0, forwarder(), isOurs ? OTHER_REPLICAS : Set.of());
+      Audit audit = new Audit(write, dueAt, 0, forwarder(), isOurs ? otherReplicas() : Set.of());
       OptionalInt reader = forwarder();
       long outageSeconds = random.nextBoolean() ? 0 : random.nextLong(3 * 3_600);
       long now = dueAt + outageSeconds;
@@ -139,7 +143,11 @@ class AuditHistoriesTest {
         return AuditTally.NONE;
       }
       return audit
-          .check(answering.answer(now), reader.stream().boxed().collect(Collectors.toSet()), now)
+          .check(
+              answering.answer(now),
+              reader.stream().boxed().collect(Collectors.toSet()),
+              otherOperators,
+              now)
           .map(failure -> AuditTally.of(audit, failure, audit.ageSeconds(now), now))
           .orElse(AuditTally.PASSED);
     }
@@ -165,6 +173,16 @@ class AuditHistoriesTest {
                     new Operation.SetExp(KEY, expiration, version))),
             now);
       }
+    }
+
+    /** The liar need not be one of them: any node can list the keys of our database. */
+    private Set<Integer> otherReplicas() {
+      return random
+          .ints(1, otherOperators.size() + 1)
+          .distinct()
+          .limit(4)
+          .boxed()
+          .collect(Collectors.toSet());
     }
 
     private OptionalInt forwarder() {

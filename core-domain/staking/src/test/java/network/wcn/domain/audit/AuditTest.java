@@ -2,6 +2,7 @@ package network.wcn.domain.audit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
@@ -9,6 +10,9 @@ import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ContractMigration;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
@@ -74,8 +78,35 @@ class AuditTest {
 
     Audit carried = unshared(0).carriedInto(migrating, 0, WRITTEN).orElseThrow();
 
-    assertEquals(Set.of(5), carried.otherReplicas());
+    assertEquals(Set.of(1, 2, 3, 4, 5), carried.otherReplicas());
     assertEquals(Optional.of(carried), carried.carriedInto(migrating, 0, WRITTEN));
+  }
+
+  @Test
+  void aMigrationRevealsARecordEvenIfItsShardStays() {
+    ContractView contract = ViewFixture.sixOperators();
+    KeyspaceSpec same = contract.keyspaces().getFirst();
+    ClusterView migrating =
+        ViewFixture.view(
+            new ContractView(
+                contract.owner(),
+                contract.settings(),
+                contract.operatorSlots(),
+                List.of(same, same),
+                1,
+                new ContractMigration(1, 10, 0, same.operators()),
+                contract.maintenance(),
+                contract.version()));
+    var nothing =
+        new StorageResponse.Succeeded(new Answer.Found(Optional.empty()), Optional.empty());
+    Set<Integer> others = Set.of(1, 2, 3, 4, 5);
+
+    Audit carried = unshared(0).carriedInto(migrating, 0, WRITTEN).orElseThrow();
+
+    assertEquals(
+        Set.of(), unshared(0).check(nothing, Set.of(), others, WRITTEN).orElseThrow().suspects());
+    assertEquals(
+        others, carried.check(nothing, Set.of(), others, WRITTEN).orElseThrow().suspects());
   }
 
   @Test

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.app.oracle.service.OperatorCalls.Route;
 import network.wcn.domain.audit.Audit;
@@ -134,8 +136,17 @@ final class DueAudits {
     tally =
         tally.plus(
             audit
-                .check(answer, forwarders, now)
+                .check(answer, forwarders, otherSlots(), now)
                 .map(failure -> AuditTally.of(audit, failure, audit.ageSeconds(now), round.time()))
                 .orElse(AuditTally.PASSED));
+  }
+
+  /** Includes free slots, whose operators may have left after the write. */
+  private Set<Integer> otherSlots() {
+    int own = round.view().slotOf(operator.id()).orElseThrow();
+    return IntStream.range(0, round.view().operators().size())
+        .filter(slot -> slot != own)
+        .boxed()
+        .collect(Collectors.toSet());
   }
 }

@@ -138,6 +138,10 @@ final class OperatorVisit {
     boolean canBlameOperator =
         first.isPresent() && (isDirect || forwarders.size() >= MIN_FORWARDERS);
     Storage storage = canBlameOperator ? Storage.FAILED : Storage.NOT_ASKED;
+    if (!isDirect && database.filter(this::runsJava).isPresent()) {
+      // The operator has switched from the reference, so others can now find these records.
+      pendingAudits.removeIf(Audit::isSecret);
+    }
     DueAudits due = new DueAudits(round, calls, operator, pendingAudits);
     if (database.isPresent() && database.get().route.forwarder().isEmpty()) {
       storage = due.ask(database.get().route) ? Storage.SERVED : Storage.FAILED;
@@ -228,7 +232,7 @@ final class OperatorVisit {
    * restores it. It becomes an audit once the audited database has acknowledged it directly.
    */
   private void writeAudits(Contact database, Optional<Contact> coordinator) {
-    boolean isOnAllReplicas = database.showsHeaders || database.route.isDirect();
+    boolean isOnAllReplicas = runsJava(database);
     if (isOnAllReplicas && coordinator.isEmpty()) {
       return;
     }
@@ -252,6 +256,13 @@ final class OperatorVisit {
           .flatMap(audit -> audit.carriedInto(view, slot, round.clock.unixSeconds()))
           .ifPresent(pendingAudits::add);
     }
+  }
+
+  /** Returns whether the database or any node, not only the fastest, runs wcn-java. */
+  private boolean runsJava(Contact database) {
+    return database.showsHeaders
+        || calls.toDatabaseDirectly(view, operator).stream()
+            .anyMatch(route -> route.link().isOpen());
   }
 
   private Set<Integer> otherReplicas(Bytes key) {
