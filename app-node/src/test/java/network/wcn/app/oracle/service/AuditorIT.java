@@ -8,16 +8,21 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.oracle.settings.AuditSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
+import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
@@ -155,6 +160,33 @@ class AuditorIT {
     int failed = ofForwarded().failed();
     assertThat(ofForwarded().failuresBySuspect())
         .isEqualTo(Map.of(0, failed, 2, failed, 3, failed, 4, failed));
+  }
+
+  /** A forwarder, or a replica of every shard, gets calls for all operators at once. */
+  @Test
+  void oneLinkTakesTheCallsOfAFullNetwork() {
+    var nodes = new ListedNodes(transport, Optional.empty(), Ticker.system());
+    var records = new AuditRecords(SETTINGS, WallClock.system(), new Random(1));
+    var granted = new Namespace(TestNetwork.operator(0), 0);
+    try (var calls =
+        new OperatorCalls(
+            transport, nodes, LocalNetwork.CLIENT.peerId(), WallClock.system(), Ticker.system())) {
+      calls.follow(new AuditScope(view, /* isOpen= */ false));
+      var route = calls.toDatabaseDirectly(view, view.operator(2).orElseThrow()).getFirst();
+      assertThat(route.link().awaitOpen(TestNetwork.soon())).isTrue();
+
+      long refused =
+          Stream.generate(() -> records.probe(view, granted, 2))
+              .limit(Keyspace.MAX_OPERATORS)
+              .gather(
+                  Gatherers.mapConcurrent(
+                      Keyspace.MAX_OPERATORS,
+                      probe -> calls.write(view, route, probe, TestNetwork.soon())))
+              .filter(isAcknowledged -> !isAcknowledged)
+              .count();
+
+      assertThat(refused).isZero();
+    }
   }
 
   private AuditTally ofForwarded() {

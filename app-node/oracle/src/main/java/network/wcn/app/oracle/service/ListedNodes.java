@@ -12,6 +12,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Usage;
+import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
@@ -34,9 +35,19 @@ import org.slf4j.LoggerFactory;
  * addresses to call them. Also queries them through the metrics API. Thread-safe.
  */
 final class ListedNodes {
+  /**
+   * A forwarder, or a replica of every shard, gets calls for all operators at once. Attempts that
+   * lost a race keep running, so each operator may have several.
+   */
+  private static final int MAX_CALLS_PER_LINK = 4 * Keyspace.MAX_OPERATORS;
+
   static final LinkSettings LINKS =
       new LinkSettings(
-          Duration.ofSeconds(2), Duration.ofSeconds(1), 16, Duration.ofSeconds(5), Priority.HIGH);
+          Duration.ofSeconds(2),
+          Duration.ofSeconds(1),
+          MAX_CALLS_PER_LINK,
+          Duration.ofSeconds(5),
+          Priority.HIGH);
 
   private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(3);
   private static final int MAX_USAGE_NODES = 4;
