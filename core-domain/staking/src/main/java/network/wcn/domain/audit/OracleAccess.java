@@ -64,9 +64,15 @@ public record OracleAccess(
     return new OracleAccess(oracle, networkChangedAt, next);
   }
 
-  /** Returns the granted namespace for a round in {@code view}, if the oracle has any. */
+  /**
+   * Returns the granted namespace for a round in {@code view}, if the oracle has any that nodes
+   * serve. An operator can choose an address that makes its namespace a verified one.
+   */
   public Optional<Namespace> namespace(ClusterView view) {
-    return longestUnchangedFirst(view).flatMap(this::grants).findFirst();
+    return longestUnchangedFirst(view)
+        .flatMap(this::grants)
+        .filter(granted -> !granted.isVerified() && view.keySpaces().find(granted).isEmpty())
+        .findFirst();
   }
 
   /** Returns the operator of {@link #namespace}, or else one that lists the oracle as a node. */

@@ -10,11 +10,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.audit.OracleAccess;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.RegisteredOperator;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.metrics.Metrics;
@@ -162,5 +165,15 @@ class SamplerTest {
   @Test
   void aListOfNodesFromBeforeTheClockWasSetBackRecordsNothing() throws InterruptedException {
     assertThat(sample(NOW + 3_600, 1, 2).unitsObserved()).isZero();
+  }
+
+  @Test
+  void aGrantOfANamespaceThatNeedsSignaturesIsIgnored() {
+    PeerId oracle = SecretKey.random().peerId();
+    Namespace verified = Namespace.verifiedOfKey(SecretKey.random().publicKey());
+    Namespace usable = new Namespace(TestCluster.operator(1), verified.index());
+    ClusterView view = TestCluster.granting(oracle, List.of(verified, usable));
+
+    assertThat(OracleAccess.startingAt(oracle, 0).namespace(view)).contains(usable);
   }
 }

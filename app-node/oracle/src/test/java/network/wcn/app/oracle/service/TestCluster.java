@@ -1,13 +1,17 @@
 package network.wcn.app.oracle.service;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.Genesis;
@@ -40,10 +44,34 @@ final class TestCluster {
   static ClusterView view(IntFunction<List<NodeEndpoint>> nodesOfSlot) {
     List<OperatorEntry> operators =
         IntStream.range(0, 5).mapToObj(slot -> entry(slot, nodesOfSlot.apply(slot))).toList();
+    return viewOf(operators);
+  }
+
+  private static ClusterView viewOf(List<OperatorEntry> operators) {
     var genesis = new Genesis(OWNER, SettingsCodec.encode(NetworkSettings.DEFAULTS), operators);
     return new ClusterViewReader(new OnChainData(KEY))
         .read(new FakeCluster(genesis, () -> 0).ledger().view())
         .orElseThrow();
+  }
+
+  /** Returns a view in which the first slots hold the operators that grant these namespaces. */
+  static ClusterView granting(PeerId client, List<Namespace> namespaces) {
+    List<OperatorEntry> operators =
+        view().contract().operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .collect(Collectors.toCollection(ArrayList::new));
+    for (int slot = 0; slot < namespaces.size(); slot++) {
+      Namespace granted = namespaces.get(slot);
+      var operator =
+          new NodeOperator(
+              granted.operator(),
+              "granter",
+              List.of(node(slot, 0), node(slot, 1)),
+              List.of(AuthorizedClient.of(client, granted.index())));
+      operators.set(
+          slot, new OperatorEntry(operator.id(), new OperatorDataCodec(KEY).encode(operator)));
+    }
+    return viewOf(operators);
   }
 
   private static NodeEndpoint node(int slot, int node) {
