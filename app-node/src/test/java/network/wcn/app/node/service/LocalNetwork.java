@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -95,6 +96,7 @@ public final class LocalNetwork implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
   private final Map<String, Server> servers = new LinkedHashMap<>();
   private final Map<Integer, UnaryOperator<RpcTransport>> modifications = new HashMap<>();
+  private final Map<Integer, WallClock> nodeClocks = new HashMap<>();
   private final FakeCluster cluster;
   private long reserveBytes = DEFAULT_RESERVE_BYTES;
   private final RpcTransport inspector = transport(key(19));
@@ -375,6 +377,13 @@ public final class LocalNetwork implements AutoCloseable {
     startNode(slot);
   }
 
+  /** Restarts a node with a clock that is ahead by {@code skew}. */
+  public void skewNode(int slot, Duration skew) throws IOException {
+    stop("node" + slot);
+    nodeClocks.put(slot, () -> clock.unixMicros() + TimeUnit.MICROSECONDS.convert(skew));
+    startNode(slot);
+  }
+
   public void startNode(int slot) throws IOException {
     startNode("node" + slot, slot, nodeKey(slot), operators.get(slot));
   }
@@ -417,7 +426,7 @@ public final class LocalNetwork implements AutoCloseable {
                     () -> cluster.connect(Optional.empty()),
                     new OnChainData(CLUSTER_KEY),
                     operator.metrics,
-                    clock,
+                    nodeClocks.getOrDefault(slot, clock),
                     ticker))
             ::start);
   }

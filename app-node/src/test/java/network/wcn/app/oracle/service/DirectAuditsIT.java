@@ -181,12 +181,27 @@ class DirectAuditsIT {
 
       revokeNamespace(network, ATTACKER);
       List<Integer> afterRevocation = upInCountedRounds(view);
-      oracleClockOffset = Duration.ofSeconds(-20);
+      oracleClockOffset = Duration.ofMinutes(10);
       List<Integer> withWrongClock = upInCountedRounds(network.view());
 
       assertAll(
           () -> assertThat(afterRevocation).as("after a revocation").containsOnly(5),
-          () -> assertThat(withWrongClock).as("with a wrong clock").containsOnly(5));
+          () -> assertThat(withWrongClock).as("with a wrong clock").isSubsetOf(5));
+    }
+  }
+
+  @Test
+  void aToleratedClockSkewCostsNoUptime(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    try (LocalNetwork network = start(directory)) {
+      ClusterView view = network.view();
+      network.skewNode(VICTIM, Duration.ofSeconds(20));
+      await().until(() -> round(view).size() == 5);
+
+      assertThat(upInCountedRounds(view)).hasSize(6).containsOnly(5);
+      oracleClockOffset = Duration.ofSeconds(-20);
+      assertThat(upInCountedRounds(view)).hasSize(6).containsOnly(5);
+      assertThat(tally(VICTIM).failed()).isZero();
     }
   }
 

@@ -2,6 +2,7 @@ package network.wcn.app.oracle.service;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.AuthMethod;
 import network.wcn.domain.api.DirectMethod;
@@ -27,13 +28,15 @@ record NamespaceTokens(PeerId self, SecretKey owner) {
   /**
    * Gets a token from a node, and presents it there. After a failure, the link keeps its earlier
    * token.
+   *
+   * @return the node's time in Unix microseconds, if it has told it
    */
-  void renew(RpcLink auth, RpcLink direct, Deadline deadline) {
+  OptionalLong renew(RpcLink auth, RpcLink direct, Deadline deadline) {
     try {
       Bytes hello = DirectCodec.encodeHello(Optional.of(requestToken(auth, deadline)));
-      var _ =
-          valueOf(
-              DirectCodec.decodeWelcome(direct.callAndWait(DirectMethod.HELLO, hello, deadline)));
+      return valueOf(
+              DirectCodec.decodeWelcome(direct.callAndWait(DirectMethod.HELLO, hello, deadline)))
+          .unixMicros();
     } catch (LinkException | MalformedMessageException e) {
       log.atInfo()
           .addKeyValue("node", direct.target().peer())
@@ -42,6 +45,7 @@ record NamespaceTokens(PeerId self, SecretKey owner) {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+    return OptionalLong.empty();
   }
 
   private String requestToken(RpcLink auth, Deadline deadline) throws InterruptedException {

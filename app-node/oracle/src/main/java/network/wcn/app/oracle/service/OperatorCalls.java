@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
@@ -26,6 +27,7 @@ import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -72,8 +74,15 @@ final class OperatorCalls implements AutoCloseable {
    *
    * @param forwarder the slot of the operator that the link leads to, if that is not {@code
    *     operator}
+   * @param skewSeconds how far the node's clock is ahead. It refuses a direct read of an unsigned
+   *     record at any time but its own
    */
-  record Route(NodeEndpoint node, RpcLink link, OperatorId operator, OptionalInt forwarder) {
+  record Route(
+      NodeEndpoint node,
+      RpcLink link,
+      OperatorId operator,
+      OptionalInt forwarder,
+      long skewSeconds) {
     /**
      * Returns whether this route ends at a Java node of the operator, which could forward calls to
      * others.
@@ -116,12 +125,24 @@ final class OperatorCalls implements AutoCloseable {
     links.keep(all);
   }
 
-  /** Opens the private namespace of {@code owner} on a direct route, if its node can be reached. */
-  void openNamespace(Route route, SecretKey owner, Deadline deadline) {
-    links
-        .link(new NodeApi(route.node, Api.AUTH))
-        .filter(auth -> awaitOpen(auth, deadline) && awaitOpen(route.link, deadline))
-        .ifPresent(auth -> new NamespaceTokens(self, owner).renew(auth, route.link, deadline));
+  /**
+   * Opens the private namespace of {@code owner} on a direct route, if its node can be reached.
+   * Returns the route with that node's clock skew.
+   */
+  Route greet(Route route, SecretKey owner, Deadline deadline) {
+    long nodeMicros =
+        links
+            .link(new NodeApi(route.node, Api.AUTH))
+            .filter(auth -> awaitOpen(auth, deadline) && awaitOpen(route.link, deadline))
+            .map(auth -> new NamespaceTokens(self, owner).renew(auth, route.link, deadline))
+            .orElseGet(OptionalLong::empty)
+            .orElseGet(clock::unixMicros);
+    long skewSeconds =
+        Math.clamp(
+            TimeUnit.MICROSECONDS.toSeconds(nodeMicros) - clock.unixSeconds(),
+            -Retention.LEEWAY_SECONDS,
+            Retention.LEEWAY_SECONDS);
+    return new Route(route.node, route.link, route.operator, route.forwarder, skewSeconds);
   }
 
   private boolean awaitOpen(RpcLink link, Deadline deadline) {
@@ -167,7 +188,7 @@ final class OperatorCalls implements AutoCloseable {
         .flatMap(node ->
             links
                 .link(new NodeApi(node, api))
-                .map(link -> new Route(node, link, operator.id(), forwarder))
+                .map(link -> new Route(node, link, operator.id(), forwarder, /* skewSeconds= */ 0))
                 .stream());
   }
 
@@ -181,7 +202,9 @@ final class OperatorCalls implements AutoCloseable {
       ClusterView view, Route route, RecordKey key, Deadline deadline) {
     var withHeader =
         new RequestTrailer.Read(
-            RequestTrailer.Detail.FULL, clock.unixSeconds(), RequestTrailer.Scope.LIVE);
+            RequestTrailer.Detail.FULL,
+            clock.unixSeconds() + route.skewSeconds,
+            RequestTrailer.Scope.LIVE);
     return call(view, route, new Operation.Get(key), Optional.of(withHeader), deadline);
   }
 

@@ -176,10 +176,11 @@ final class OperatorVisit {
     return OperatorCalls.firstSuccess(
         calls.toDatabaseDirectly(view, operator),
         route -> {
-          if (round.scope.kinds().contains(AuditScope.Kind.PRIVATE)) {
-            calls.openNamespace(route, round.records.ownerKey(), round.halfTime);
-          }
-          return writeAndRead(route, write, round.deadline);
+          Route ready =
+              round.scope.kinds().contains(AuditScope.Kind.PRIVATE)
+                  ? calls.greet(route, round.records.ownerKey(), round.halfTime)
+                  : route;
+          return writeAndRead(ready, write, round.deadline);
         });
   }
 
