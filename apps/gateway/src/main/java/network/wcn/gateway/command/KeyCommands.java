@@ -83,8 +83,11 @@ final class KeyCommands {
     store.requireNonAtomic(Unsupported.NON_ATOMIC.refusal("rename"));
     Bytes from = arguments.key();
     Bytes to = arguments.at(2);
+    if (typeOf(store, from).isEmpty()) {
+      throw noSuchKey();
+    }
     if (from.equals(to)) {
-      return typeOf(store, from).map(_ -> Reply.OK).orElseThrow(KeyCommands::noSuchKey);
+      return Reply.OK;
     }
     Optional<Value> string = store.string(from).get();
     Optional<StoredHash> hash = Optional.of(store.storedHash(from)).filter(StoredHash::exists);
