@@ -57,7 +57,7 @@ final class KeyLoader {
         case LoadEffect.FieldsKeepExpiring() ->
             throw Failures.of(
                 OperationException.Kind.TIMEOUT,
-                "the map's fields keep expiring while they are read");
+                "the map's fields keep changing or expiring while they are read");
       }
     }
   }

@@ -84,7 +84,11 @@ public record KeyLog(
   }
 
   public KeyLog {
-    writes = Collections.unmodifiableMap(new LinkedHashMap<>(writes));
+    // The encoding follows the order of the writes, which Map.copyOf does not keep.
+    writes =
+        writes.size() <= 1
+            ? Map.copyOf(writes)
+            : Collections.unmodifiableMap(new LinkedHashMap<>(writes));
     outcomes = List.copyOf(outcomes);
   }
 
