@@ -9,6 +9,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.ServerReleases;
 
 /**
@@ -29,6 +30,17 @@ public sealed interface RepairReply {
     long marginSeconds = (Retention.TOMBSTONE_TTL_SECONDS - Retention.OLD_VALUE_AGE_SECONDS) / 2;
     return !(this instanceof Status status)
         || status.gcHorizonSeconds() > nowUnixSeconds + marginSeconds;
+  }
+
+  /**
+   * Returns what this reply means in a network with these releases. A finalized network has no
+   * server without full repair, so there a call that ends without a reply has merely failed, as it
+   * does under overload.
+   */
+  default RepairReply under(NetworkReleases releases) {
+    return this instanceof Unsupported && releases.finalized().isPresent()
+        ? new Failed("it ends calls without a reply")
+        : this;
   }
 
   /**

@@ -197,7 +197,7 @@ final class ThreeReplicas {
     private RepairSession.Step finishStep(RepairSession session, RepairSession.Effect effect) {
       return switch (effect) {
         case RepairSession.Ask(int other, RepairRequest request) ->
-            finishStep(session, session.onReply(ask(other, request)));
+            finishStep(session, session.onReply(ask(other, request).under(releases)));
         case RepairSession.Step step -> step;
       };
     }

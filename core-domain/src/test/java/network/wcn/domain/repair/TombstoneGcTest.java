@@ -10,6 +10,8 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -328,6 +330,20 @@ class TombstoneGcTest {
     network.passDays(1);
 
     assertThat(a.records).isEmpty();
+  }
+
+  @Test
+  void aFinalizedNetworkWaitsForAReplicaThatWasOverloadedBeforeItStopped() {
+    network.releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
+    c.replies = _ -> new RepairReply.Unsupported();
+    a.restart();
+    network.passSeconds(40);
+    c.isUp = false;
+    delete();
+
+    network.passDays(2);
+
+    assertThat(a.records).containsKey(KEY);
   }
 
   @Test

@@ -163,7 +163,7 @@ public final class RepairService implements AutoCloseable {
               .withReleases(releases.get());
     }
 
-    RepairReply reply = RepairCalls.ask(database, request, ticker);
+    RepairReply reply = RepairCalls.ask(database, request, ticker).under(view.releases());
     onLease.accept(CaughtUpLease.of(reply, activeDriver.neighbours(), delivery.agreedAt()));
     if (reply instanceof RepairReply.Status status) {
       missedWrites.onDelivered(delivery);
@@ -243,7 +243,7 @@ public final class RepairService implements AutoCloseable {
 
   private RepairReply ask(int slot, int ownSlot, RepairRequest request) {
     return (slot == ownSlot ? Optional.of(database) : replicas.operator(slot).anyOpen())
-        .map(link -> RepairCalls.ask(link, request, ticker))
+        .map(link -> RepairCalls.ask(link, request, ticker).under(views.view().releases()))
         .orElseGet(() -> new RepairReply.Failed("it cannot be reached"));
   }
 

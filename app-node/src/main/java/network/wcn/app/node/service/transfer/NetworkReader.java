@@ -141,7 +141,7 @@ public final class NetworkReader implements AutoCloseable {
     for (int slot : view.primary().members()) {
       try {
         if (!failures.containsKey(slot)) {
-          replies.put(slot, statuses.ask(anyNodeOf(view, slot)));
+          replies.put(slot, statuses.ask(anyNodeOf(view, slot), view.releases()));
         }
       } catch (ShardReader.MissedException e) {
         recordFailure(view, slot, e);

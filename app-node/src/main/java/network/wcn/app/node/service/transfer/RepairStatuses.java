@@ -7,6 +7,7 @@ import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.transfer.TransferSchedule;
@@ -36,12 +37,13 @@ final class RepairStatuses {
    *
    * @throws MissedException if it does not answer; copying from it anyway could undo deletes
    */
-  RepairReply ask(RpcLink link) throws MissedException {
+  RepairReply ask(RpcLink link, NetworkReleases releases) throws MissedException {
     CachedReply recent = cache.get(link.target());
     if (recent != null && !recent.validUntil().hasPassed(ticker)) {
       return recent.reply();
     }
-    RepairReply reply = RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker);
+    RepairReply reply =
+        RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker).under(releases);
     if (reply instanceof RepairReply.Failed(String reason)) {
       throw new MissedException(reason, TransferSchedule.FailureKind.FAILED);
     }

@@ -21,6 +21,7 @@ import network.wcn.app.node.service.transfer.ShardReader.MissedException;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationEffect;
@@ -60,6 +61,7 @@ final class ShardCopier implements AutoCloseable {
   private final Ticker ticker;
   private final WallClock clock;
   private final RepairStatuses statuses;
+  private volatile NetworkReleases releases = NetworkReleases.NONE;
 
   private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfPartialCopy = new AtomicBoolean();
@@ -93,7 +95,7 @@ final class ShardCopier implements AutoCloseable {
 
   /** Follows the cluster, so that operators' new nodes are found. */
   void follow(ClusterView view) {
-
+    releases = view.releases();
     sources.onView(view, Optional.empty());
   }
 
@@ -110,7 +112,7 @@ final class ShardCopier implements AutoCloseable {
           new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, timeouts, ticker)
               .holdsAny(shards);
       // No copy follows for an empty source, so report here that it may lack tombstones.
-      if (!holdsAny && statuses.ask(node).mayLackTombstones(clock.unixSeconds())) {
+      if (!holdsAny && statuses.ask(node, releases).mayLackTombstones(clock.unixSeconds())) {
         reportReferenceOrigin(shards);
       }
       return holdsAny;
@@ -146,7 +148,7 @@ final class ShardCopier implements AutoCloseable {
     Map<Pass, RepairReply> replies = new HashMap<>();
     for (Pass read : ShardCopy.reads(attempt)) {
       try {
-        replies.put(read, statuses.ask(linkOf(read)));
+        replies.put(read, statuses.ask(linkOf(read), view.releases()));
       } catch (MissedException e) {
         return failureOf(read, e.miss());
       }
