@@ -107,6 +107,13 @@ public abstract sealed class Coordination
         : new NearestReadCoordination(read, replica, context, () -> of(read, context, view));
   }
 
+  /** Returns the coordination of a read that is made to repair all replicas. */
+  public static Coordination ofRepair(Operation.Read read, CoordinationContext context) {
+    return read instanceof Operation.Get(RecordKey.Field field)
+        ? new FieldRepair(field, context.forRepair())
+        : of(read, context.forRepair());
+  }
+
   /** Returns the coordination that frees the space of a deleted or expired map. */
   public static Coordination ofPurge(MapKey map, long jitterSeed, CoordinationContext context) {
     return KeyCoordination.purging(map, jitterSeed, context);

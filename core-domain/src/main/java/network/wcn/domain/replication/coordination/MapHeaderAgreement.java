@@ -113,6 +113,11 @@ final class MapHeaderAgreement extends ParentCoordination {
     return header.state();
   }
 
+  /** Returns the version up to which an update has deleted the map, once the read has answered. */
+  RecordVersion storedClearedAt() {
+    return MapHeader.of(header.record).clearedAt();
+  }
+
   /** Returns the version of a value in the page. The entry has that of its latest TTL change. */
   RecordVersion valueVersionIn(MapEntry entry) {
     RecordVersion latest = entry.record().version();

@@ -11,6 +11,7 @@ abstract sealed class ParentCoordination extends Coordination
     permits OverwritingCoordination,
         SetExpCoordination,
         MapHeaderAgreement,
+        FieldRepair,
         NoteReadCoordination,
         Proposer,
         KeyReadCoordination,

@@ -508,7 +508,7 @@ public final class SimulatedNode {
     if (isClockWrong()) {
       answer.accept(StorageResponse.of(Refusal.network("the node's clock is wrong")));
     } else {
-      coordinate(read, context(read).forRepair(), answer);
+      run(read, Coordination.ofRepair(read, context(read)), answer);
     }
   }
 

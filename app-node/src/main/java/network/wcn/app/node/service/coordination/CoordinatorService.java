@@ -211,7 +211,7 @@ public final class CoordinatorService implements RpcService {
 
   /** Starts the same read as {@link #repair} without waiting for it. */
   public CompletableFuture<StorageResponse> startRepair(Operation.Read read) {
-    return startInBackground(read, context -> Coordination.of(read, context.forRepair()));
+    return startInBackground(read, context -> Coordination.ofRepair(read, context));
   }
 
   /** Starts to free the space of a map that was deleted or has expired. */

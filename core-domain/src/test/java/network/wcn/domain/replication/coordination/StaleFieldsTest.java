@@ -1,0 +1,68 @@
+package network.wcn.domain.replication.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Objects;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.StorageResponse;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A hash has expired, and some replicas miss what happens to it next. */
+@ParameterizedClass
+@ValueSource(ints = {3, 5})
+class StaleFieldsTest {
+  private static final long DAY = 86_400;
+  private static final RecordKey FIELD = ReplicatedMap.field("f1");
+  private static final RecordKey HEADER = MapHeader.keyOf(ReplicatedMap.KEY);
+
+  private final ReplicatedMap hash = new ReplicatedMap();
+  private final VotingReplicas replicas = hash.replicas;
+
+  StaleFieldsTest(int replicaCount) {
+    replicas.replicaCount = replicaCount;
+    hash.fill(3, Expiration.NEVER);
+    hash.update(map -> map.expire(hash.in(2 * DAY)));
+    replicas.now += 2 * DAY + 60;
+  }
+
+  @Test
+  void aRepairRemovesAHiddenFieldFromAReplicaThatHasMissedThePurge() {
+    replicas.stop(0);
+    hash.update(map -> {
+      map.field("new").set(Bytes.empty(), Expiration.NEVER);
+      map.expire(hash.in(20 * DAY));
+    });
+    hash.purge();
+    replicas.now += 9 * DAY;
+    hash.compact();
+    replicas.stop();
+    replicas.store(HEADER, Objects.requireNonNull(replicas.stores.get(1).get(HEADER)), 0);
+
+    assertThat(repair().record()).isEmpty();
+
+    hash.compact();
+    assertThat(replicas.stores.getFirst().keySet()).doesNotContain(FIELD);
+    assertThat(hash.hcard()).isOne();
+  }
+
+  @Test
+  void aRepairDoesNotActOnTheTtlOfTheHash() {
+    assertThat(repair().record()).isPresent();
+
+    hash.compact();
+    assertThat(replicas.stores.getFirst()).containsKey(FIELD);
+  }
+
+  private Answer.Found repair() {
+    Operation.Get read = new Operation.Get(FIELD);
+    StorageResponse response = replicas.run(read, context -> Coordination.ofRepair(read, context));
+    return (Answer.Found) ((StorageResponse.Succeeded) response).answer();
+  }
+}
