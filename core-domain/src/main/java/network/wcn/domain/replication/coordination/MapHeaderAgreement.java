@@ -239,8 +239,13 @@ final class MapHeaderAgreement extends ParentCoordination {
         : Header.NONE;
   }
 
+  /**
+   * An expiry is not the same as a delete, because a replica still returns an expired field that is
+   * read by its name.
+   */
   private boolean hideTheSame(Header one, Header other) {
-    return one.state().header().rangeVersion().equals(other.state().header().rangeVersion())
+    return MapHeader.of(one.record).clearedAt().equals(MapHeader.of(other.record).clearedAt())
+        && one.state().header().rangeVersion().equals(other.state().header().rangeVersion())
         && !mayBeDeleted(one, other)
         && !mayBeDeleted(other, one);
   }

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Objects;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -30,6 +32,23 @@ class StaleFieldsTest {
     hash.fill(3, Expiration.NEVER);
     hash.update(map -> map.expire(hash.in(2 * DAY)));
     replicas.now += 2 * DAY + 60;
+  }
+
+  @Test
+  void anExpiredFieldStaysHiddenWhileOnlyOneReplicaHasTheNextHash() {
+    replicas.isLost =
+        ask ->
+            ask.replica() != 1
+                && (ask.request() instanceof ReplicaRequest.CommitKey
+                    || (ask.request() instanceof ReplicaRequest.AcceptKey accept
+                        && accept.completesQuorum()));
+    boolean _ =
+        hash.store(
+            hash.draft(
+                Wanted.NOTHING, map -> map.field("new").set(Bytes.empty(), Expiration.NEVER)));
+    replicas.stop();
+
+    assertThat(hash.hget("f1")).isEmpty();
   }
 
   @Test
