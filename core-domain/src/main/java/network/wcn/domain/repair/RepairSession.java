@@ -17,6 +17,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
@@ -339,11 +340,9 @@ public final class RepairSession {
         hasFetchedAll = false;
         isPeerConfirmed = false;
       } else if (dispute.isOurs) {
-        // The read could not replace our stale value yet, so the session has to be repeated.
+        // The next session shows whether the read has corrected our copy.
         hasFetchedAll &=
-            found.isEmpty()
-                || dispute.record.header().version().isAfter(found.get().version())
-                || !isOutvoted(dispute.record, found);
+            !(isOutvoted(dispute.record, found) && isReplaceable(dispute.record.header(), found));
       } else if (!isOutvoted(dispute.record, found)) {
         missed.add(new RepairReply.Row(dispute.key, dispute.record));
       } else {
@@ -355,6 +354,19 @@ public final class RepairSession {
       disputes.clear(); // The remaining reads would fail for the same reason.
     }
     return store(missed);
+  }
+
+  /**
+   * Returns whether a read tries to replace an outvoted copy. It removes no recent value, and none
+   * from a shard that is moving.
+   */
+  private boolean isReplaceable(RecordHeader outvoted, Optional<LiveRecord> found) {
+    long now = repairRule.orElseThrow().nowUnixSeconds();
+    return found
+        .map(live -> !outvoted.version().isAfter(live.version()))
+        .orElse(
+            !neighbours.isMigrating()
+                && OldValues.isPastTombstoneTtl(outvoted.payloadVersion(), now));
   }
 
   private static boolean isOutvoted(StoredRecord record, Optional<LiveRecord> found) {

@@ -42,25 +42,46 @@ import network.wcn.domain.replication.listing.KeyScan;
 final class ThreeReplicas {
   static final long DAY = 86_400;
   static final Namespace NAMESPACE = new Namespace(OperatorId.ZERO, 0);
-  static final Keyspace KEYSPACE =
-      Keyspace.of(
-          new Placement(
-              3,
-              IntStream.range(0, 3)
-                  .mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100))
-                  .toList()));
-  private static final List<Neighbours> NEIGHBOURS =
-      IntStream.range(0, 3)
-          .mapToObj(slot -> Neighbours.of(1, false, KEYSPACE, slot, ShardSet.ALL))
-          .toList();
+  static final Keyspace KEYSPACE = keyspaceOf(3);
+  private static final List<Neighbours> NEIGHBOURS = neighboursIn(KEYSPACE);
 
   long now = 1_800_000_000L;
   NetworkReleases releases = NetworkReleases.NONE;
-  final Member a = new Member(0);
-  final Member b = new Member(1);
-  final Member c = new Member(2);
-  final List<Member> all = List.of(a, b, c);
+  final Member a;
+  final Member b;
+  final Member c;
+  final List<Member> all;
   final List<RecordKey> votes = new ArrayList<>();
+
+  ThreeReplicas() {
+    this(NEIGHBOURS);
+  }
+
+  private ThreeReplicas(List<Neighbours> neighbours) {
+    all = neighbours.stream().map(Member::new).toList();
+    a = all.get(0);
+    b = all.get(1);
+    c = all.get(2);
+  }
+
+  static ThreeReplicas withTwoMore() {
+    return new ThreeReplicas(neighboursIn(keyspaceOf(5)));
+  }
+
+  private static Keyspace keyspaceOf(int count) {
+    return Keyspace.of(
+        new Placement(
+            count,
+            IntStream.range(0, count)
+                .mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100))
+                .toList()));
+  }
+
+  private static List<Neighbours> neighboursIn(Keyspace keyspace) {
+    return IntStream.range(0, keyspace.replicaCount())
+        .mapToObj(slot -> Neighbours.of(1, false, keyspace, slot, ShardSet.ALL))
+        .toList();
+  }
 
   static RecordKey key(int number) {
     return new RecordKey.Single(NAMESPACE, Bytes.utf8("key " + number));
@@ -122,6 +143,7 @@ final class ThreeReplicas {
     final PeerReports reports = new PeerReports(missedWrites);
     Optional<Moment> agreedAt = Optional.empty();
     boolean isBehindFirewall;
+    boolean missesReadRepairs;
     boolean isUp = true;
     int rowsSent;
     int stepsPerSecond = 100;
@@ -133,8 +155,8 @@ final class ThreeReplicas {
     private long uptime;
     private long checkIns;
 
-    Member(int slot) {
-      driver = new RepairDriver(1, NEIGHBOURS.get(slot));
+    Member(Neighbours neighbours) {
+      driver = new RepairDriver(1, neighbours);
       driver.onViewConfirmed();
     }
 
@@ -222,15 +244,15 @@ final class ThreeReplicas {
           running()
               .filter(each -> each.records.containsKey(key) && each.records.get(key).isLive(now))
               .toList();
-      if (holders.size() >= 2) {
+      if (holders.size() > all.size() / 2) {
         StoredRecord value = Objects.requireNonNull(holders.getFirst().records.get(key));
         return StorageResponse.of(new Answer.Found(LiveRecord.of(value, now)));
       }
-      if (running().count() - holders.size() < 2) {
+      if (running().count() - holders.size() <= all.size() / 2) {
         return StorageResponse.of(Refusal.network("undecided"));
       }
       holders.stream()
-          .filter(holder -> holder.health != DatabaseGc.Health.FAILING)
+          .filter(holder -> holder.health != DatabaseGc.Health.FAILING && !holder.missesReadRepairs)
           .forEach(holder -> holder.records.remove(key));
       return StorageResponse.of(new Answer.Found(Optional.empty()));
     }
