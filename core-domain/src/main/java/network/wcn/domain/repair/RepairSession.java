@@ -104,6 +104,13 @@ public final class RepairSession {
 
   private long peerGcHorizonSeconds;
 
+  /**
+   * Whether the peer may hold values that a majority has deleted and purged without either of us.
+   * Our own GC horizon then says nothing about them. With three replicas, every majority includes
+   * one of us.
+   */
+  private boolean mayBothHaveMissedDeletes;
+
   /** The keys that have not been hashed yet; empty after the last page. */
   private Optional<RepairRange> remainingRange = Optional.empty();
 
@@ -192,6 +199,9 @@ public final class RepairSession {
       return peerFailure(reply);
     }
     peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
+    mayBothHaveMissedDeletes =
+        !neighbours.haveAnyQuorum(slot -> slot == peer)
+            && status.history().roundSeconds() + Retention.TOMBSTONE_TTL_SECONDS <= now;
     repairRule =
         Optional.of(
             new RecordRepair(
@@ -309,8 +319,9 @@ public final class RepairSession {
       Map<RecordKey, StoredRecord> ours, Map<RecordKey, StoredRecord> theirs, RecordRepair repair) {
     long now = repair.nowUnixSeconds();
     List<RepairReply.Row> missed = new ArrayList<>();
+    long horizonSeconds = Math.max(ownGcHorizonSeconds, mayBothHaveMissedDeletes ? now : 0);
     theirs.forEach((key, record) -> {
-      switch (repair.needOf(key, Optional.ofNullable(ours.get(key)), record, ownGcHorizonSeconds)) {
+      switch (repair.needOf(key, Optional.ofNullable(ours.get(key)), record, horizonSeconds)) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
         case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ false));

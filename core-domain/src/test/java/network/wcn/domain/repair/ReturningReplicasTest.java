@@ -32,4 +32,39 @@ class ReturningReplicasTest {
     assertThat(network.c.records).isEmpty();
     assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
   }
+
+  @Test
+  void ofFiveReplicasTheFirstToReturnCopiesNoDeletedValueFromTheSecond() {
+    ThreeReplicas network = ThreeReplicas.withTwoMore();
+    network.settle();
+    network.a.isUp = false;
+    network.write(KEY, network.value());
+    network.b.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(8);
+    network.a.restart();
+    network.settle();
+
+    network.b.restart();
+    network.all.forEach(member -> member.stepsPerSecond = member.equals(network.a) ? 100 : 0);
+    network.settle();
+
+    assertThat(network.a.catchUp()).isEqualTo(CatchUp.COMPLETE);
+    assertThat(network.a.records).isEmpty();
+  }
+
+  @Test
+  void ofFiveReplicasOneFetchesOldValuesWithoutVotesFromThoseThatStayed() {
+    ThreeReplicas network = ThreeReplicas.withTwoMore();
+    network.settle();
+    network.a.isUp = false;
+    network.write(KEY, network.value());
+    network.passDays(2);
+
+    network.a.restart();
+    network.settle();
+
+    assertThat(network.a.records).containsKey(KEY);
+    assertThat(network.votes).isEmpty();
+  }
 }
