@@ -72,7 +72,7 @@ public record GatewaySettings(
                 "GATEWAY_SEPARATE_TYPES",
                 SettingType.FLAG,
                 "false",
-                "lets a string and a hash share a name, as in 0.4.0, instead of answering `WRONGTYPE`"),
+                "lets a string and a hash share a name instead of answering `WRONGTYPE`"),
             in.optional(
                 "GATEWAY_LINEARIZABLE_STRINGS",
                 SettingType.FLAG,
@@ -88,7 +88,7 @@ public record GatewaySettings(
             "GATEWAY_LEGACY_ERROR_CODES",
             SettingType.FLAG,
             "false",
-            "lets refusals and unknown outcomes begin with `ERR`, as in 0.5.0");
+            "lets refusals and unknown outcomes begin with `ERR`");
     int maxParallel =
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",

@@ -93,7 +93,7 @@ public record NetworkAccess(
             "WCN_SHARED_SIGNATURES",
             SettingType.FLAG,
             "false",
-            "concurrent writes to a verified namespace share a signature; needs 0.5.0 everywhere");
+            "concurrent writes to a verified namespace share a signature");
     int timeoutMillis =
         in.optional(
             "WCN_OPERATION_TIMEOUT_MS",
