@@ -17,7 +17,7 @@ public record FieldFilter(
     long extendedToSeconds,
     boolean selectsUnlimited,
     long nowUnixSeconds) {
-  /** As {@code deletedUpTo}, selects every value. */
+  /** As {@code deletedUpTo}, selects every field that any replica may have a value for. */
   public static final RecordVersion ALL_VERSIONS = new RecordVersion(Long.MAX_VALUE - 1);
 
   public FieldFilter(
@@ -57,9 +57,22 @@ public record FieldFilter(
             : Long.MAX_VALUE;
     return new Summary(
         field.version().micros(),
-        field.kind() == PayloadKind.VALUE ? field.payloadVersion().micros() : Long.MAX_VALUE,
+        valueMicrosOf(field),
         seconds,
         seconds == Expiration.NEVER.unixSeconds());
+  }
+
+  /**
+   * A delete of the map repeats a recent delete of a field, which may have reached only this
+   * replica.
+   */
+  private long valueMicrosOf(RecordHeader field) {
+    if (field.kind() == PayloadKind.VALUE) {
+      return field.payloadVersion().micros();
+    }
+    return field.isRemembered(nowUnixSeconds) && field.version().isAfter(header.clearedAt())
+        ? ALL_VERSIONS.micros()
+        : Long.MAX_VALUE;
   }
 
   private long inheritedSecondsOf(RecordHeader field) {

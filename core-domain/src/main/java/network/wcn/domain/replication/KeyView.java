@@ -26,9 +26,10 @@ import network.wcn.domain.record.StoredRecord;
  *     records. Only live records have a payload
  * @param leading the first live fields
  * @param skippedHash covers the fields that the scan has skipped although they may be live
- *     elsewhere: those of which this replica has only the expiration, and those that {@linkplain
- *     #JUST_EXPIRED_SECONDS have just expired} or that a pending update may renew. It is 0 if there
- *     are none
+ *     elsewhere. Its lower half covers those of which this replica has only the expiration, and
+ *     those that {@linkplain #JUST_EXPIRED_SECONDS have just expired} or that a pending update may
+ *     renew. Its upper half covers the other deleted and expired fields, because a failed delete
+ *     may have reached only this replica. A half is 0 if there are none
  */
 public record KeyView(
     Optional<StoredRecord> header,
@@ -73,6 +74,16 @@ public record KeyView(
                 ? new StoredRecord(record.header(), valueMapper.apply(record.payload()))
                 : new StoredRecord(
                     record.header().withoutExpiredPayload(unixSeconds), Bytes.empty()));
+  }
+
+  /** Joins the halves of a {@link #skippedHash()}. */
+  public static long skippedHash(int deadHash, int renewableHash) {
+    return ((long) deadHash << Integer.SIZE) | Integer.toUnsignedLong(renewableHash);
+  }
+
+  /** Returns whether the scan has skipped a field that a pending update may renew. */
+  public boolean hasSkippedRenewable() {
+    return (int) skippedHash != 0;
   }
 
   /** Returns this view of {@code selection} with digests in place of its values. */

@@ -213,7 +213,7 @@ final class KeyReadCoordination extends ParentCoordination {
 
   /** An update that a crash has interrupted can be completed for as long as its log lives. */
   private static boolean hasRecentlyExpired(KeyView view, long nowUnixMillis) {
-    if (view.skippedHash() != 0) {
+    if (view.hasSkippedRenewable()) {
       return true;
     }
     Stream<Expiration> namedExpirations =

@@ -43,7 +43,8 @@ final class KeyViewReader implements FieldVisitor {
   private long recentSeconds = KeyView.JUST_EXPIRED_SECONDS;
   private int deadFieldsLeft;
   private long sizeBytes;
-  private long skippedHash;
+  private int deadHash;
+  private int renewableHash;
   private KeyView.End end = KeyView.End.ENOUGH;
 
   /**
@@ -65,7 +66,8 @@ final class KeyViewReader implements FieldVisitor {
   }
 
   /**
-   * Makes {@link KeyView#skippedHash} cover all fields that an interrupted update may still renew.
+   * Makes {@link KeyView#hasSkippedRenewable} cover all fields that an interrupted update may still
+   * renew.
    */
   void expectRenewals() {
     recentSeconds = DecisionLog.LIFETIME_SECONDS;
@@ -104,7 +106,8 @@ final class KeyViewReader implements FieldVisitor {
             named,
             leading,
             end,
-            skippedHash);
+            // A scan that gave up does not claim that any field is absent.
+            KeyView.skippedHash(end == KeyView.End.GAVE_UP ? 0 : deadHash, renewableHash));
     return Optional.of(view).filter(unused -> Math.max(sizeBytes, view.sizeBytes()) <= maxBytes);
   }
 
@@ -125,10 +128,8 @@ final class KeyViewReader implements FieldVisitor {
     if (header.kind() != PayloadKind.VALUE
         || hasExpiredWithMap(header)
         || !mapHeader.isFieldLive(header.expiration(), unixMillis)) {
-      if (!hasExpiredWithMap(header)
-          && (header.mayExtendValue(unixSeconds) || wasRecentlyLive(header))) {
-        skippedHash +=
-            Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()) ^ header.version().micros();
+      if (!hasExpiredWithMap(header)) {
+        hashSkipped(field, header);
       }
       if (--deadFieldsLeft < 0) {
         end = KeyView.End.GAVE_UP;
@@ -143,6 +144,21 @@ final class KeyViewReader implements FieldVisitor {
       end = KeyView.End.ENOUGH;
     }
     return end == KeyView.End.END_OF_MAP;
+  }
+
+  private void hashSkipped(Bytes field, RecordHeader header) {
+    int hash =
+        (int)
+            Hashing.xxh3_64()
+                .hashLongLongToLong(
+                    Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()),
+                    header.version().micros());
+    if (header.mayExtendValue(unixSeconds) || wasRecentlyLive(header)) {
+      renewableHash += hash;
+    } else if (header.isRemembered(unixSeconds)
+        && header.version().isAfter(mapHeader.clearedAt())) {
+      deadHash += hash;
+    }
   }
 
   private boolean wasRecentlyLive(RecordHeader header) {
