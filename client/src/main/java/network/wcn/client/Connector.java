@@ -65,7 +65,6 @@ final class Connector implements AutoCloseable {
   private volatile CompletableFuture<NodeSelection.Selected> firstSelection =
       new CompletableFuture<>();
   private volatile Optional<ViewFollower> follower = Optional.empty();
-  private volatile NetworkReleases releases = NetworkReleases.NONE;
 
   /**
    * @param contractData reads the cluster view; without it, only bootstrap nodes are asked
@@ -205,9 +204,12 @@ final class Connector implements AutoCloseable {
     keySpaces.follow(view);
     NodeSelection.Selected selected = selection.select(view);
     if (firstSelection.isDone() || selected.problem().isEmpty()) {
-      NetworkReleases ofView = ReleaseSettings.in(view.settings());
-      releases = releases.finalized().map(ofView::finalizing).orElse(ofView);
-      fence.follow(ofView, selected.targets().stream().map(ClientNode::peer).toList());
+      NetworkReleases releases = ReleaseSettings.in(view.settings());
+      if (releases.hasHeaderTtls()) {
+        // Samples of the time report this too, but an idle client takes none.
+        time.onHeaderTtls();
+      }
+      fence.follow(releases, selected.targets().stream().map(ClientNode::peer).toList());
       install(selected.targets());
       direct
           .filter(unused -> selected.isWholeNetwork())
@@ -219,11 +221,6 @@ final class Connector implements AutoCloseable {
       dispatcher.holders().follow(view);
     }
     return selected.trusted();
-  }
-
-  /** Returns the releases of the view. A node with an outdated view undoes no finalization. */
-  NetworkReleases releases() {
-    return releases;
   }
 
   private void install(List<ClientNode> nodes) {

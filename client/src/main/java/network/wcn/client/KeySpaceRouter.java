@@ -21,7 +21,6 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.KeySpaceSettings;
@@ -47,11 +46,6 @@ final class KeySpaceRouter implements AutoCloseable {
    * it cannot follow a restore, which keeps only the cluster key.
    */
   private final Map<Bytes, CompletableFuture<WcnClient>> clients = new ConcurrentHashMap<>();
-
-  /**
-   * Outlives a registration, because a key's log refuses a client that returns to an older format.
-   */
-  private final Map<ClusterKey, NetworkReleases> releases = new ConcurrentHashMap<>();
 
   /** The action that closes each retired client. */
   private final Set<Runnable> retired = ConcurrentHashMap.newKeySet();
@@ -94,23 +88,14 @@ final class KeySpaceRouter implements AutoCloseable {
         parent.maxInFlight(),
         parent.updates(),
         parent.takesBatches(),
-        this::releasesOf);
+        this::hasHeaderTtls);
   }
 
-  /**
-   * Never blocks. Until it has connected, a client assumes the older formats, which nodes accept.
-   */
-  private Optional<NetworkReleases> releasesOf(Namespace namespace) {
+  private Optional<CompletableFuture<Boolean>> hasHeaderTtls(Namespace namespace) {
     Route route = routes.get(namespace);
-    if (route == null) {
-      return Optional.empty();
-    }
-    ClusterKey keySpace = route.address.clusterKey();
-    CompletableFuture<WcnClient> client = clients.get(route.registration);
-    if (client != null && client.isDone() && !client.isCompletedExceptionally()) {
-      releases.put(keySpace, client.join().releases());
-    }
-    return Optional.of(releases.getOrDefault(keySpace, NetworkReleases.NONE));
+    return route == null || isClosed
+        ? Optional.empty()
+        : Optional.of(clientOf(route).thenApply(WcnClient::hasHeaderTtls));
   }
 
   private Function<Operation, CompletableFuture<Answer>> routed(

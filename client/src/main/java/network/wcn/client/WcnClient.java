@@ -22,7 +22,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractDataReader;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.port.rpc.LinkPool;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
@@ -286,8 +285,8 @@ public final class WcnClient implements AutoCloseable {
     return dispatcher;
   }
 
-  NetworkReleases releases() {
-    return connector.releases();
+  boolean hasHeaderTtls() {
+    return time.hasHeaderTtls();
   }
 
   /**

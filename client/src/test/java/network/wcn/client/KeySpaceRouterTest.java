@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.RecordDraft;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
@@ -21,6 +22,7 @@ import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.replication.admission.FormatSwitch;
@@ -30,6 +32,7 @@ import network.wcn.wire.onchain.KeySpaceSettings;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -59,13 +62,7 @@ class KeySpaceRouterTest {
             .withAddress("eu", REGISTERED, address));
     showNetwork(KEY_SPACE, KEY_SPACE_KEY, ofKeySpace, KeySpaceRegistry.EMPTY);
 
-    try (WcnClient client =
-        WcnClient.builder()
-            .secretKey(SecretKey.random())
-            .transport(nodes)
-            .clusterKey(PARENT_KEY)
-            .bootstrap(PARENT)
-            .connect()) {
+    try (WcnClient client = connect()) {
       Records registered = client.namespace(REGISTERED);
 
       assertThat(updatesWithHeaderTtls(registered))
@@ -78,15 +75,41 @@ class KeySpaceRouterTest {
     }
   }
 
+  @Test
+  void anIdleClientLearnsOfAFinalizationFromTheView() {
+    showNetwork(PARENT, PARENT_KEY, "0.8.0", KeySpaceRegistry.EMPTY);
+    nodes.tellsTime = false;
+
+    try (WcnClient client = connect()) {
+      assertThat(updatesWithHeaderTtls(client.namespace(UNREGISTERED))).isTrue();
+    }
+  }
+
+  private WcnClient connect() {
+    return WcnClient.builder()
+        .secretKey(SecretKey.random())
+        .transport(nodes)
+        .clusterKey(PARENT_KEY)
+        .bootstrap(PARENT)
+        .connect();
+  }
+
   private boolean updatesWithHeaderTtls(Records records) {
-    boolean _ =
+    boolean keepsLongerFieldTtl =
         records
             .key("key " + nodes.updates.size())
             .update(draft -> {
               draft.map().field("field").set(Bytes.utf8("value"), Duration.ofDays(1));
-              return true;
+              draft.map().expire(Duration.ofMinutes(1));
+              Expiration later = Expiration.ofUnixMillis(draft.nowUnixMillis() + 3_600_000);
+              RecordDraft field = draft.map().fieldWithOwnTtl(Bytes.utf8("field"));
+              field.expire(later);
+              return field.expiration().equals(Optional.of(later));
             });
-    return FormatSwitch.reliesOnHeaderTtls(nodes.updates.getLast());
+    assertThat(keepsLongerFieldTtl)
+        .as("the draft follows the same release as its request")
+        .isEqualTo(FormatSwitch.reliesOnHeaderTtls(nodes.updates.getLast()));
+    return keepsLongerFieldTtl;
   }
 
   private void showNetwork(

@@ -43,6 +43,9 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   @Override
   public CompletableFuture<Optional<DraftRun.Outcome>> tryAtOnce(Queued first) {
     NamespaceOperations operations = first.operations;
+    if (operations.isConnecting()) {
+      return CompletableFuture.completedFuture(Optional.empty());
+    }
     CombinedSteps steps = operations.combine(List.of(first.step));
     if (!(updater.begin(steps, operations.now()) instanceof UpdateEffect.WriteGuess write)) {
       return CompletableFuture.completedFuture(Optional.empty());

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.client.KeyPage;
@@ -41,7 +42,6 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.wire.encryption.RecordCipher;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -248,13 +248,22 @@ public final class NamespaceOperations {
     return runner.updates().isPresent() && clock.hasAtomicKeys();
   }
 
-  /** The clock knows only the parent network, and a key space finalizes releases on its own. */
+  /** A key space finalizes releases on its own, so this blocks while {@link #isConnecting}. */
   boolean hasHeaderTtls() {
     return runner
-        .keySpaceReleases()
+        .keySpaceHasHeaderTtls()
         .apply(namespace)
-        .map(NetworkReleases::hasHeaderTtls)
+        .map(Futures::await)
         .orElseGet(clock::hasHeaderTtls);
+  }
+
+  /** Returns whether the namespace is in a key space to which the client has yet to connect. */
+  boolean isConnecting() {
+    return runner
+        .keySpaceHasHeaderTtls()
+        .apply(namespace)
+        .filter(answer -> answer.state() != Future.State.SUCCESS)
+        .isPresent();
   }
 
   private UpdateQueues updates() {

@@ -7,7 +7,6 @@ import network.wcn.client.OperationException;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.release.NetworkReleases;
 
 /**
  * Executes the operations of a namespace.
@@ -18,8 +17,8 @@ import network.wcn.domain.release.NetworkReleases;
  * @param updates empty if the namespace does not support compare-and-set
  * @param takesBatches whether several operations can be sent in one call; false if the client calls
  *     the replicas itself
- * @param keySpaceReleases what is known of the releases of the key space that stores a namespace;
- *     empty if it is in none
+ * @param keySpaceHasHeaderTtls connects to the key space that stores a namespace, and tells whether
+ *     it has finalized release 0.8.0; empty if the namespace is in none
  */
 public record OperationRunner(
     Function<Operation, CompletableFuture<Answer>> begin,
@@ -27,7 +26,7 @@ public record OperationRunner(
     int maxInFlight,
     Optional<UpdateQueues> updates,
     boolean takesBatches,
-    Function<Namespace, Optional<NetworkReleases>> keySpaceReleases) {
+    Function<Namespace, Optional<CompletableFuture<Boolean>>> keySpaceHasHeaderTtls) {
   /** Creates a runner that knows of no key spaces. */
   public OperationRunner(
       Function<Operation, CompletableFuture<Answer>> begin,
@@ -53,6 +52,7 @@ public record OperationRunner(
 
   /** Returns a runner that passes every operation to {@code other}. */
   OperationRunner beginningWith(Function<Operation, CompletableFuture<Answer>> other) {
-    return new OperationRunner(other, other, maxInFlight, updates, takesBatches, keySpaceReleases);
+    return new OperationRunner(
+        other, other, maxInFlight, updates, takesBatches, keySpaceHasHeaderTtls);
   }
 }
