@@ -63,6 +63,29 @@ class ImportTest {
     assertEquals(":0", call("EXISTS expired"));
   }
 
+  /** A repeated import skips a key that has expired meanwhile, so it cannot add the TTL. */
+  @ParameterizedTest
+  @ValueSource(strings = {"\"value\":\"v\",\"field\"", "\"member\""})
+  void anInterruptedImportLeavesNoKeyWithoutItsTtl(String kind) throws IOException {
+    Stream<String> lines =
+        IntStream.range(0, 2100)
+            .mapToObj(
+                i -> "{\"key\":\"k\",%s:\"%d\",\"expires_at_ms\":%d}".formatted(kind, i, FUTURE));
+
+    assertEquals(1, importLines(Stream.concat(lines, Stream.of("{\"key")).toList()));
+
+    assertEquals(":" + FUTURE, call("PEXPIRETIME k"));
+  }
+
+  @Test
+  void aFieldThatIsTooLargeForAnAtomicStepGetsTheTtlOfItsHash() throws IOException {
+    String line = field("h", 0, FUTURE).replace("\"v\"", '"' + "v".repeat((8 << 20) - 2048) + '"');
+
+    assertEquals(0, importLines(List.of(line), "--verify"), printed::toString);
+
+    assertEquals(":" + FUTURE, call("PEXPIRETIME h"));
+  }
+
   /** Returns a hash that needs two batches, and whose last line has its TTL. */
   private static List<String> largeHash(long expiry) {
     return IntStream.rangeClosed(1, 2100)

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.copy.CopyReport;
@@ -19,6 +20,8 @@ import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Database;
+import network.wcn.gateway.store.DraftHash;
+import network.wcn.gateway.store.Hash;
 import network.wcn.gateway.store.Store;
 import network.wcn.gateway.store.StoredHash;
 import network.wcn.gateway.store.TimeForm;
@@ -59,19 +62,7 @@ public final class NamespaceTarget implements Target {
   /** Returns the items that were written. */
   private List<Item> writeGroup(List<Item> items) {
     Item first = items.getFirst();
-    Optional<String> refusal =
-        tryWrite(
-            first.name(),
-            database -> {
-              // Check the TTL first: if it is too long, the hash must not be written at all.
-              var _ = first.keyExpiry().map(TimeForm::expirationAt).map(database::grant);
-              database.prepareWrite(first.name().key());
-              Arguments arguments = commandFor(items);
-              Reply _ =
-                  ((Command.OfRecords) Commands.find(arguments.name()).orElseThrow())
-                      .handler()
-                      .run(database, arguments);
-            });
+    Optional<String> refusal = tryWrite(first.name(), database -> writeWithTtl(database, items));
     if (refusal.isEmpty()) {
       return items;
     }
@@ -80,6 +71,46 @@ public final class NamespaceTarget implements Target {
     }
     report.skipped(first.name(), first.field(), refusal.get());
     return List.of();
+  }
+
+  /**
+   * Gives a hash or set its TTL in the same step as its items. After an interruption the key may
+   * expire in the source, and then a repeated copy does not add the TTL.
+   */
+  private static void writeWithTtl(Store database, List<Item> items) {
+    Item first = items.getFirst();
+    // Check the TTL first: if it is too long, the hash must not be written at all.
+    Optional<Expiration> expiration =
+        first.keyExpiry().map(TimeForm::expirationAt).map(database::grant);
+    database.prepareWrite(first.name().key());
+    Arguments arguments = commandFor(items);
+    Command.OfRecords command = (Command.OfRecords) Commands.find(arguments.name()).orElseThrow();
+    if (first.type() == Item.Type.STRING || expiration.isEmpty()) {
+      Reply _ = command.handler().run(database, arguments);
+      return;
+    }
+    try {
+      Reply _ =
+          database.update(
+              arguments.key(),
+              command.wantedFor(arguments),
+              step -> {
+                Reply reply = command.handler().run(step, arguments);
+                Hash written =
+                    first.type() == Item.Type.SET
+                        ? step.set(arguments)
+                        : step.hash(arguments.key());
+                if (written instanceof DraftHash(MapDraft map, _)
+                    && !map.expiration().isExplicit()) {
+                  map.expire(expiration.get());
+                }
+                return reply;
+              });
+    } catch (KeyTooLargeException _) {
+      // Outside a step, the command splits its items.
+      Reply _ = command.handler().run(database, arguments);
+      database.storedHash(arguments.key()).expire(expiration::get);
+    }
   }
 
   private static Arguments commandFor(List<Item> items) {

@@ -13,7 +13,8 @@ import network.wcn.domain.Bytes;
  * once, so an interrupted copy can be repeated.
  *
  * <p>Any item of a hash or set can carry the TTL of the whole key. The TTL is set after the key's
- * last item, because if the key expired halfway, the remaining items would never expire.
+ * last item, because if the key expired halfway, the remaining items would never expire. A target
+ * with atomic keys also sets it with the items, in case the copy is interrupted.
  */
 public final class Copier {
   private static final int BATCH_ITEMS = 2000;
