@@ -16,10 +16,12 @@ import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Records;
 import network.wcn.client.SkewedClients;
 import network.wcn.client.WcnClient;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Store;
+import network.wcn.gateway.store.WatchedKey;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -115,6 +117,39 @@ class RacingGatewaysTest {
         "DEL h",
         () -> assertEquals(Reply.of(1), run(other, "HSET h new 1; EXPIRE h 600")),
         _ -> assertThat(run(other, "TTL h")).isIn(Reply.of(-2), Reply.of(600)));
+  }
+
+  @Test
+  void watchCoversAHashBesideAString() {
+    var _ = run(other, "HSET h f 1; SET h string");
+    assertWatchNotices(() -> assertEquals(Reply.of(2), run(other, "HINCRBY h f 1")));
+  }
+
+  @Test
+  void watchNoticesAWriteThatATtlChangeHasOvertaken() {
+    var _ = run(other, "HSET h f 1");
+    try (WcnClient ahead = SkewedClients.ahead(network, Duration.ofMillis(300))) {
+      ahead.namespace(key).hsetExp("h", "f", Duration.ofDays(1));
+    }
+    assertWatchNotices(() -> otherClient.namespace(key).hset("h", "f", "2", Duration.ofDays(1)));
+  }
+
+  @Test
+  void watchNoticesAWriteTogetherWithAShorterTtl() {
+    long end = network.now().toEpochMilli() + 60_000;
+    otherClient.namespace(key).hset("h", "f", "1", Duration.ofDays(1));
+    var _ = run(other, "PEXPIREAT h " + end);
+    assertWatchNotices(
+        () -> assertEquals(Reply.of(1), run(other, "HSET h f 2; PEXPIREAT h " + (end - 1))));
+  }
+
+  private void assertWatchNotices(Runnable writeOfTwo) {
+    WatchedKey watched = new WatchedKey(one, Bytes.utf8("h"));
+    watched.begin(one);
+    assertThat(watched.isUnchangedIn(one)).isTrue();
+    writeOfTwo.run();
+    assertEquals(Reply.of("2"), run(one, "HGET h f"));
+    assertThat(watched.isUnchangedIn(one)).isFalse();
   }
 
   @Test
