@@ -174,6 +174,38 @@ class AtomicKeysTest {
   }
 
   @Test
+  void aMalformedCommandIsNotSplit() {
+    assertThat(client.call("HSET h " + fields(3_000) + " odd")).startsWith("-ERR ");
+    assertEquals(":3000", client.call("HSET h " + fields(3_000)));
+    assertThat(client.call("HGETDEL h FIELDS 1 " + fields(3_000).replace(" 1", "")))
+        .startsWith("-ERR ");
+    assertEquals(":3000", client.call("HLEN h"));
+  }
+
+  @Test
+  void aSplitCommandThatFailsMidwayIsNotReportedAsRefused() {
+    assertThat(client.call("HSET h f 1 g " + "v".repeat(RequestLimits.MAX_RECORD_BYTES)))
+        .startsWith("-UNKNOWN ");
+    assertEquals("$1", client.call("HGET h f"));
+  }
+
+  @Test
+  void hgetdelDeletesNothingIfItsReplyIsTooLarge() throws IOException {
+    try (TestGateway small = new TestGateway(Map.of("GATEWAY_MAX_BUFFER_BYTES", "1048576"));
+        RespClient user = small.connect()) {
+      IntStream.range(0, 3_000)
+          .forEach(i -> small.app.records().hset("h", "f" + i, "v".repeat(40), Duration.ofDays(1)));
+      assertThat(user.call("HGETDEL h FIELDS 3000 " + fields(3_000).replace(" 1", "")))
+          .startsWith("-ERR the reply has more than");
+      assertEquals(":3000", user.call("HLEN h"));
+      assertThat(user.call("HGETDEL h FIELDS 2100 " + fields(2_100).replace(" 1", "")))
+          .startsWith("*[$v")
+          .doesNotContain("nil");
+      assertEquals(":900", user.call("HLEN h"));
+    }
+  }
+
+  @Test
   void aFieldOfTheLargestSizeGetsItsHashsTtl() {
     String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);
     assertThat(send("HSET h f 1", "EXPIRE h 60", "HSET h g " + largest, "HSTRLEN h g"))

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import network.wcn.client.OperationException;
 import network.wcn.client.RecordHandle;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
@@ -19,11 +20,13 @@ import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.request.Arguments;
+import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.DraftHash;
 import network.wcn.gateway.store.Hash;
 import network.wcn.gateway.store.HashContent;
 import network.wcn.gateway.store.KeyType;
+import network.wcn.gateway.store.PeakMeter;
 import network.wcn.gateway.store.Store;
 
 /**
@@ -121,6 +124,11 @@ final class AtomicCommands {
   }
 
   private static Reply run(Command.OfRecords command, Store store, Arguments arguments) {
+    return run(command, store, arguments, /* isPart= */ false);
+  }
+
+  private static Reply run(
+      Command.OfRecords command, Store store, Arguments arguments, boolean isPart) {
     Wanted wanted = command.wantedFor(arguments);
     Function<Store, Reply> steps = step -> command.handler().run(step, arguments);
     try {
@@ -129,7 +137,7 @@ final class AtomicCommands {
           : store.read(arguments.key(), wanted, steps);
     } catch (KeyTooLargeException e) {
       store.rethrowInStep(e);
-      return runInParts(command, store, arguments).orElseThrow(() -> e);
+      return runInParts(command, store, arguments, isPart).orElseThrow(() -> e);
     }
   }
 
@@ -138,19 +146,35 @@ final class AtomicCommands {
    * be split.
    */
   private static Optional<Reply> runInParts(
-      Command.OfRecords command, Store store, Arguments arguments) {
+      Command.OfRecords command, Store store, Arguments arguments, boolean isPart) {
     Command.Keys keys = command.keys();
     int first = keys.firstField(arguments);
     int count = (arguments.count() - first) / keys.fieldStep();
     if (keys.fieldsIn(arguments).isEmpty() || hasFieldCondition(command, arguments, first)) {
       return Optional.empty();
     }
+    if (!keys.hasWellFormedFields(arguments)) {
+      throw ErrorReplyException.argumentCount(command.name());
+    }
     if (count == 1) {
       return writePlainly(command, store, arguments);
     }
+    if (!isPart && command.writes() && command.wanted().values()) {
+      checkValuesFitReply(store, arguments.key(), arguments.from(first));
+    }
     int middle = first + count / 2 * keys.fieldStep();
-    Reply head = run(command, store, keys.withFields(arguments, first, middle));
-    Reply tail = run(command, store, keys.withFields(arguments, middle, arguments.count()));
+    Reply head = run(command, store, keys.withFields(arguments, first, middle), /* isPart= */ true);
+    Reply tail;
+    try {
+      tail =
+          run(
+              command,
+              store,
+              keys.withFields(arguments, middle, arguments.count()),
+              /* isPart= */ true);
+    } catch (ErrorReplyException | KeyTooLargeException | OperationException e) {
+      throw command.writes() ? ErrorReplyException.ofPartialWrite(e) : e;
+    }
     if (head instanceof Reply.Array(var left) && tail instanceof Reply.Array(var right)) {
       return Optional.of(new Reply.Array(Stream.concat(left.stream(), right.stream()).toList()));
     }
@@ -159,6 +183,16 @@ final class AtomicCommands {
         areCounts && head instanceof Reply.Int(long left) && tail instanceof Reply.Int(long right)
             ? Reply.of(left + right)
             : tail);
+  }
+
+  /** Reads the values first, because those that a step has deleted are lost if the reply fails. */
+  private static void checkValuesFitReply(Store store, Bytes key, List<Bytes> fields) {
+    Command.OfRecords hmget = (Command.OfRecords) Commands.find("hmget").orElseThrow();
+    List<Bytes> words = new ArrayList<>(List.of(Bytes.utf8(hmget.name()), key));
+    words.addAll(fields);
+    PeakMeter memory = new PeakMeter(store::reserve);
+    Reply _ = hmget.handler().run(store.metered(memory.newRun()), new Arguments(words));
+    memory.shrinkTo(0);
   }
 
   /**

@@ -114,13 +114,25 @@ public sealed interface Command {
       return this == FIELD_PAIRS || this == COUNTED_PAIRS ? 2 : 1;
     }
 
+    /** Returns whether each field has all its words, and a stated count of fields is right. */
+    boolean hasWellFormedFields(Arguments arguments) {
+      int first = firstField(arguments);
+      int wordCount = arguments.count() - first;
+      return wordCount % fieldStep() == 0
+          && (!isCounted() || arguments.integer(first - 1) == wordCount / fieldStep());
+    }
+
+    private boolean isCounted() {
+      return this == COUNTED_FIELDS || this == COUNTED_PAIRS;
+    }
+
     /**
      * Returns the same command with only the fields from word {@code from} up to word {@code to}.
      */
     Arguments withFields(Arguments arguments, int from, int to) {
       int first = firstField(arguments);
       List<Bytes> words = new ArrayList<>(arguments.words().subList(0, first));
-      if (this == COUNTED_FIELDS || this == COUNTED_PAIRS) {
+      if (isCounted()) {
         words.set(first - 1, Bytes.utf8(Integer.toString((to - from) / fieldStep())));
       }
       words.addAll(arguments.words().subList(from, to));

@@ -26,6 +26,14 @@ public final class ErrorReplyException extends RuntimeException {
         failure);
   }
 
+  /** Returns the error for a write of several steps that has failed after the first. */
+  public static ErrorReplyException ofPartialWrite(RuntimeException failure) {
+    return failure instanceof ErrorReplyException error && error.isUnknownOutcome()
+        ? error
+        : new ErrorReplyException(
+            "UNKNOWN a part of the write may have been applied: " + failure.getMessage());
+  }
+
   public static ErrorReplyException syntax() {
     return new ErrorReplyException("ERR syntax error");
   }
