@@ -215,6 +215,17 @@ class AtomicKeysTest {
   }
 
   @Test
+  void aFieldOfTheLargestSizeDoesNotReviveTheTtlOfAnEmptiedHash() {
+    var _ = send("HSETEX h EX 1 FIELDS 1 f 1", "EXPIRE h 60");
+    gateway.network.advance(Duration.ofSeconds(2));
+    String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);
+    assertThat(send("HSET h g " + largest, "TTL h", "HSET h f 2"))
+        .containsExactly(":1", ":-1", ":1");
+    gateway.network.advance(Duration.ofSeconds(61));
+    assertEquals(":2", client.call("HLEN h"));
+  }
+
+  @Test
   void aSetIsATypeOfItsOwn() {
     assertThat(
             send(

@@ -222,11 +222,14 @@ final class AtomicCommands {
     List<Bytes> words = new ArrayList<>(arguments.words());
     words.set(words.size() - 1, Bytes.empty());
     Map.Entry<Reply, Optional<Expiration>> planned =
-        store.readAt(
+        store.updateAt(
             store.location(key),
             command.wantedFor(arguments),
             draft -> {
-              Runnable undo = draft.savepoint();
+              // An emptied hash can still have a header with its old TTL. Deleting the field resets
+              // that.
+              Runnable undo =
+                  draft.map().exists() ? draft.savepoint() : draft.map().field(name)::delete;
               Reply reply = command.handler().run(store.inStep(draft), new Arguments(words));
               // An exact copy of the hash's TTL would count as the field's own.
               Optional<Expiration> expiration =

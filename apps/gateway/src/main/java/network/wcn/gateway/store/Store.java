@@ -245,7 +245,8 @@ public final class Store {
     return records().key(stored).loading(wanted).read(steps);
   }
 
-  <T> T updateAt(Bytes stored, Wanted wanted, Function<KeyDraft, T> steps) {
+  /** Like {@link #readAt}, and stores the changes. */
+  public <T> T updateAt(Bytes stored, Wanted wanted, Function<KeyDraft, T> steps) {
     try {
       return records().key(stored).loading(wanted).update(steps);
     } catch (OperationException e) {
