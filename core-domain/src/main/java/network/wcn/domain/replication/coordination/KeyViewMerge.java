@@ -175,7 +175,7 @@ final class KeyViewMerge {
       leading.addAll(agreed.get().leading());
       end = agreed.get().end();
     } else if (selection.scans()) {
-      queuedReads.add(() -> readPage(Optional.empty()));
+      queuedReads.add(() -> readPage(Optional.empty(), Math.max(1, selection.leadingCount())));
     }
   }
 
@@ -184,9 +184,12 @@ final class KeyViewMerge {
     return !view.header().equals(header) && MapState.of(view.header()).hasExpired(viewUnixMillis);
   }
 
-  private void readPage(Optional<Bytes> after) {
+  /**
+   * Each page is twice as large as the last, because any number of fields may have just expired.
+   */
+  private void readPage(Optional<Bytes> after, int count) {
     int wanted = Math.max(1, selection.leadingCount());
-    Operation.HScan scan = new Operation.HScan(selection.key(), wanted - leading.size(), after);
+    Operation.HScan scan = new Operation.HScan(selection.key(), count, after);
     MapHeaderAgreement read =
         MapHeaderAgreement.ofStored(
             selection.key(),
@@ -196,9 +199,15 @@ final class KeyViewMerge {
         read,
         answer -> {
           MapPage page = ((Answer.Page) answer).page();
-          page.entries().forEach(entry -> addLeading(entry, read.valueVersionIn(entry)));
+          for (MapEntry entry : page.entries()) {
+            if (leading.size() < wanted) {
+              addLeading(entry, read.valueVersionIn(entry));
+            }
+          }
           if (leading.size() < wanted && page.hasNext() && !page.entries().isEmpty()) {
-            queuedReads.add(() -> readPage(Optional.of(page.entries().getLast().field())));
+            int nextCount = Math.min(2 * count, KeySelection.MAX_MAP_FIELDS);
+            queuedReads.add(
+                () -> readPage(Optional.of(page.entries().getLast().field()), nextCount));
           } else {
             end = leading.size() < wanted ? KeyView.End.END_OF_MAP : KeyView.End.ENOUGH;
           }

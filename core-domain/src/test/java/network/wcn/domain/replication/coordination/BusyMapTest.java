@@ -142,6 +142,23 @@ class BusyMapTest {
   }
 
   @Test
+  void fieldsThatHaveJustExpiredAreSkippedInGrowingPages() {
+    hash.hset("live1", Expiration.NEVER);
+    hash.hset("live2", Expiration.NEVER);
+    replicas.now += 1_000;
+    List<ReplicaRequest> requests = new ArrayList<>();
+    replicas.isLost =
+        ask -> {
+          requests.add(ask.request());
+          return false;
+        };
+    hash.update(map -> map.field(map.firstNames(1).getFirst()).delete());
+    assertThat(requests.size()).isLessThan(500);
+    List<Bytes> left = hash.read(map -> map.firstNames(2));
+    assertThat(left).containsExactly(Bytes.utf8("live2"));
+  }
+
+  @Test
   void aWriterGoesOnOnceTheTurnHasEnded() {
     holdTurn();
     advanceWriter();
