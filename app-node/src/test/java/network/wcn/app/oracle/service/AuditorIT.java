@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -62,6 +63,7 @@ class AuditorIT {
   @SuppressWarnings("NullAway.Init") // Started before all tests.
   private static LocalNetwork network;
 
+  private volatile Duration oracleClockOffset = Duration.ZERO;
   private final ClusterView view = network.view();
   private final Map<OperatorId, AuditTally> audits = new HashMap<>();
   private final ForwardedAudits forwarded = new ForwardedAudits(FORWARDED);
@@ -71,7 +73,7 @@ class AuditorIT {
           forwarded.around(transport),
           new ListedNodes(transport, Optional.empty(), Ticker.system()),
           SETTINGS,
-          WallClock.system(),
+          () -> WallClock.system().unixMicros() + TimeUnit.MICROSECONDS.convert(oracleClockOffset),
           Ticker.system(),
           () -> false,
           Metrics.none());
@@ -105,6 +107,21 @@ class AuditorIT {
     } while (up.size() < 4);
     network.startDatabase(OUT, network.directoryOf(OUT));
 
+    auditUntilAllHaveAnswered();
+  }
+
+  @Test
+  void anOracleWithAToleratedClockSkewStillProbesDatabases() throws InterruptedException {
+    auditUntilAllHaveAnswered();
+    oracleClockOffset = Duration.ofSeconds(20);
+    network.stop("db" + OUT);
+    try {
+      Sampler.Round _ = round();
+
+      assertThat(round().latencyMicros()).doesNotContainKey(TestNetwork.operator(OUT));
+    } finally {
+      network.startDatabase(OUT, network.directoryOf(OUT));
+    }
     auditUntilAllHaveAnswered();
   }
 

@@ -13,6 +13,7 @@ import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.direct.DirectRequest;
 import network.wcn.domain.identity.PeerId;
@@ -77,7 +78,7 @@ final class ForwardedAudits {
               && Set.of("isOpen", "awaitOpen").contains(method.getName())) {
             return false;
           }
-          if (!method.getName().equals("callAndWait")) {
+          if (!method.getName().equals("callAndWait") || arguments[0].equals(DirectMethod.HELLO)) {
             return call(real, method, arguments);
           }
           DirectRequest request =

@@ -2,7 +2,6 @@ package network.wcn.app.oracle.service;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.AuthMethod;
 import network.wcn.domain.api.DirectMethod;
@@ -18,6 +17,7 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.json.AuthJson;
 import network.wcn.wire.storage.DirectCodec;
+import network.wcn.wire.storage.Welcome;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,15 +28,13 @@ record NamespaceTokens(PeerId self, SecretKey owner) {
   /**
    * Gets a token from a node, and presents it there. After a failure, the link keeps its earlier
    * token.
-   *
-   * @return the node's time in Unix microseconds, if it has told it
    */
-  OptionalLong renew(RpcLink auth, RpcLink direct, Deadline deadline) {
+  void renew(RpcLink auth, RpcLink direct, Deadline deadline) {
     try {
       Bytes hello = DirectCodec.encodeHello(Optional.of(requestToken(auth, deadline)));
-      return valueOf(
-              DirectCodec.decodeWelcome(direct.callAndWait(DirectMethod.HELLO, hello, deadline)))
-          .unixMicros();
+      Welcome _ =
+          valueOf(
+              DirectCodec.decodeWelcome(direct.callAndWait(DirectMethod.HELLO, hello, deadline)));
     } catch (LinkException | MalformedMessageException e) {
       log.atInfo()
           .addKeyValue("node", direct.target().peer())
@@ -45,7 +43,6 @@ record NamespaceTokens(PeerId self, SecretKey owner) {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return OptionalLong.empty();
   }
 
   private String requestToken(RpcLink auth, Deadline deadline) throws InterruptedException {

@@ -3,6 +3,7 @@ package network.wcn.app.oracle.service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -15,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.DirectMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.audit.AuditScope;
 import network.wcn.domain.direct.DirectRefusal;
@@ -40,8 +42,10 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.json.ApiResult;
 import network.wcn.wire.storage.DirectCodec;
 import network.wcn.wire.storage.StorageCodec;
+import network.wcn.wire.storage.Welcome;
 
 /**
  * Sends an auditing oracle's operations to one operator: to its database, or to its nodes as
@@ -66,6 +70,12 @@ final class OperatorCalls implements AutoCloseable {
    */
   private final Set<NodeApi> unauthorized = ConcurrentHashMap.newKeySet();
 
+  /**
+   * How far each node's clock is ahead. A node refuses a direct read of an unsigned record at any
+   * time but its own.
+   */
+  private final Map<NodeApi, Long> skewSeconds = new ConcurrentHashMap<>();
+
   /** One API of one node. */
   private record NodeApi(NodeEndpoint node, Api api) {}
 
@@ -74,15 +84,8 @@ final class OperatorCalls implements AutoCloseable {
    *
    * @param forwarder the slot of the operator that the link leads to, if that is not {@code
    *     operator}
-   * @param skewSeconds how far the node's clock is ahead. It refuses a direct read of an unsigned
-   *     record at any time but its own
    */
-  record Route(
-      NodeEndpoint node,
-      RpcLink link,
-      OperatorId operator,
-      OptionalInt forwarder,
-      long skewSeconds) {
+  record Route(NodeEndpoint node, RpcLink link, OperatorId operator, OptionalInt forwarder) {
     /**
      * Returns whether this route ends at a Java node of the operator, which could forward calls to
      * others.
@@ -123,26 +126,15 @@ final class OperatorCalls implements AutoCloseable {
     unauthorized.removeAll(replaced);
     links.keep(all.stream().filter(each -> !replaced.contains(each)).toList());
     links.keep(all);
+    skewSeconds.keySet().retainAll(Set.copyOf(all));
   }
 
-  /**
-   * Opens the private namespace of {@code owner} on a direct route, if its node can be reached.
-   * Returns the route with that node's clock skew.
-   */
-  Route greet(Route route, SecretKey owner, Deadline deadline) {
-    long nodeMicros =
-        links
-            .link(new NodeApi(route.node, Api.AUTH))
-            .filter(auth -> awaitOpen(auth, deadline) && awaitOpen(route.link, deadline))
-            .map(auth -> new NamespaceTokens(self, owner).renew(auth, route.link, deadline))
-            .orElseGet(OptionalLong::empty)
-            .orElseGet(clock::unixMicros);
-    long skewSeconds =
-        Math.clamp(
-            TimeUnit.MICROSECONDS.toSeconds(nodeMicros) - clock.unixSeconds(),
-            -Retention.LEEWAY_SECONDS,
-            Retention.LEEWAY_SECONDS);
-    return new Route(route.node, route.link, route.operator, route.forwarder, skewSeconds);
+  /** Opens the private namespace of {@code owner} on a direct route, if its node can be reached. */
+  void greet(Route route, SecretKey owner, Deadline deadline) {
+    links
+        .link(new NodeApi(route.node, Api.AUTH))
+        .filter(auth -> awaitOpen(auth, deadline) && awaitOpen(route.link, deadline))
+        .ifPresent(auth -> new NamespaceTokens(self, owner).renew(auth, route.link, deadline));
   }
 
   private boolean awaitOpen(RpcLink link, Deadline deadline) {
@@ -188,40 +180,33 @@ final class OperatorCalls implements AutoCloseable {
         .flatMap(node ->
             links
                 .link(new NodeApi(node, api))
-                .map(link -> new Route(node, link, operator.id(), forwarder, /* skewSeconds= */ 0))
+                .map(link -> new Route(node, link, operator.id(), forwarder))
                 .stream());
   }
 
   /** Returns whether the write was acknowledged. */
   boolean write(ClusterView view, Route route, Operation.Write write, Deadline deadline) {
-    return call(view, route, write, Optional.empty(), deadline).isPresent();
+    return call(view, route, write, deadline).isPresent();
   }
 
   /** Reads a record from a database. Returns empty if there is no reply, or a refusal. */
   Optional<StorageResponse.Succeeded> read(
       ClusterView view, Route route, RecordKey key, Deadline deadline) {
-    var withHeader =
-        new RequestTrailer.Read(
-            RequestTrailer.Detail.FULL,
-            clock.unixSeconds() + route.skewSeconds,
-            RequestTrailer.Scope.LIVE);
-    return call(view, route, new Operation.Get(key), Optional.of(withHeader), deadline);
+    return call(view, route, new Operation.Get(key), deadline);
   }
 
   private Optional<StorageResponse.Succeeded> call(
-      ClusterView view,
-      Route route,
-      Operation operation,
-      Optional<RequestTrailer> trailer,
-      Deadline deadline) {
+      ClusterView view, Route route, Operation operation, Deadline deadline) {
     if (!awaitOpen(route.link, deadline)) {
       return Optional.empty();
     }
-    RpcMethod method = StorageCodec.method(operation);
     try {
-      Bytes answer =
-          route.link.callAndWait(method, encode(view, route, operation, trailer), deadline);
-      StorageResponse response = StorageCodec.decodeResponse(method, answer);
+      StorageResponse response = send(view, route, operation, deadline);
+      if (route.link.target().api() == Api.DIRECT
+          && response.equals(StorageResponse.of(DirectRefusal.READ_TIME.refusal()))) {
+        measureSkew(route, deadline);
+        response = send(view, route, operation, deadline);
+      }
       if (route.isDirect()
           && response.equals(StorageResponse.of(DirectRefusal.NAMESPACE.refusal()))) {
         unauthorized.add(new NodeApi(route.node, Api.DIRECT));
@@ -237,8 +222,39 @@ final class OperatorCalls implements AutoCloseable {
     }
   }
 
-  private Bytes encode(
-      ClusterView view, Route route, Operation operation, Optional<RequestTrailer> trailer) {
+  private StorageResponse send(
+      ClusterView view, Route route, Operation operation, Deadline deadline)
+      throws InterruptedException {
+    RpcMethod method = StorageCodec.method(operation);
+    return StorageCodec.decodeResponse(
+        method, route.link.callAndWait(method, encode(view, route, operation), deadline));
+  }
+
+  private void measureSkew(Route route, Deadline deadline) throws InterruptedException {
+    Bytes answer =
+        route.link.callAndWait(
+            DirectMethod.HELLO, DirectCodec.encodeHello(Optional.empty()), deadline);
+    if (DirectCodec.decodeWelcome(answer) instanceof ApiResult.Ok<Welcome>(Welcome welcome)) {
+      long nodeSeconds =
+          TimeUnit.MICROSECONDS.toSeconds(welcome.unixMicros().orElseGet(clock::unixMicros));
+      skewSeconds.put(
+          new NodeApi(route.node, Api.DIRECT),
+          Math.clamp(
+              nodeSeconds - clock.unixSeconds(),
+              -Retention.LEEWAY_SECONDS,
+              Retention.LEEWAY_SECONDS));
+    }
+  }
+
+  private Bytes encode(ClusterView view, Route route, Operation operation) {
+    long nodeSeconds =
+        clock.unixSeconds() + skewSeconds.getOrDefault(new NodeApi(route.node, Api.DIRECT), 0L);
+    Optional<RequestTrailer> trailer =
+        operation instanceof Operation.Get
+            ? Optional.of(
+                new RequestTrailer.Read(
+                    RequestTrailer.Detail.FULL, nodeSeconds, RequestTrailer.Scope.LIVE))
+            : Optional.empty();
     long version = view.schedule().effectiveVersion(KeyspaceSchedule.unixNanos(clock.unixMicros()));
     var replicaRequest = new StorageRequest(operation, OptionalLong.of(version), trailer);
     return switch (route.link.target().api()) {

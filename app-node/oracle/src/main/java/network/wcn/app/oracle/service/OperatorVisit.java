@@ -176,11 +176,10 @@ final class OperatorVisit {
     return OperatorCalls.firstSuccess(
         calls.toDatabaseDirectly(view, operator),
         route -> {
-          Route ready =
-              round.scope.kinds().contains(AuditScope.Kind.PRIVATE)
-                  ? calls.greet(route, round.records.ownerKey(), round.halfTime)
-                  : route;
-          return writeAndRead(ready, write, round.deadline);
+          if (round.scope.kinds().contains(AuditScope.Kind.PRIVATE)) {
+            calls.greet(route, round.records.ownerKey(), round.halfTime);
+          }
+          return writeAndRead(route, write, round.deadline);
         });
   }
 
