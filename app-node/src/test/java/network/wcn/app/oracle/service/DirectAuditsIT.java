@@ -47,6 +47,7 @@ import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.TestTier;
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An oracle audits five real operators of a finalized network, some of which are modified. */
@@ -67,16 +69,7 @@ class DirectAuditsIT {
   private static final int DROPS_A_QUARTER = 2;
   private static final int INVENTS = 3;
   private static final int AUDITS = TestTier.isLong() ? 1_000 : 100;
-  private static final ProbeSettings SETTINGS =
-      new ProbeSettings(
-          LocalNetwork.CLIENT,
-          TestNetwork.OWNER,
-          LocalNetwork.CLUSTER_KEY,
-          Optional.empty(),
-          Duration.ofSeconds(30),
-          0,
-          false,
-          new AuditSettings(10, Duration.ofSeconds(1)));
+  private static final ProbeSettings SETTINGS = settings(Duration.ofSeconds(30));
 
   private final Map<OperatorId, AuditTally> tallies = new HashMap<>();
   private final Queue<Operation.Set> seenByAttacker = new ConcurrentLinkedQueue<>();
@@ -89,16 +82,30 @@ class DirectAuditsIT {
   @AutoClose
   private final RpcTransport attacker = LocalNetwork.transport(LocalNetwork.nodeKey(ATTACKER));
 
-  @AutoClose
-  private final Auditor auditor =
-      new Auditor(
-          transport,
-          new ListedNodes(transport, Optional.empty(), Ticker.system()),
-          SETTINGS,
-          () -> WallClock.system().unixMicros() + TimeUnit.MICROSECONDS.convert(oracleClockOffset),
-          Ticker.system(),
-          () -> isOpen,
-          Metrics.none());
+  @AutoClose private final Auditor auditor = newAuditor(transport, SETTINGS);
+
+  private static ProbeSettings settings(Duration timeout) {
+    return new ProbeSettings(
+        LocalNetwork.CLIENT,
+        TestNetwork.OWNER,
+        LocalNetwork.CLUSTER_KEY,
+        Optional.empty(),
+        timeout,
+        0,
+        false,
+        new AuditSettings(10, Duration.ofSeconds(1)));
+  }
+
+  private Auditor newAuditor(RpcTransport links, ProbeSettings settings) {
+    return new Auditor(
+        links,
+        new ListedNodes(transport, Optional.empty(), Ticker.system()),
+        settings,
+        () -> WallClock.system().unixMicros() + TimeUnit.MICROSECONDS.convert(oracleClockOffset),
+        Ticker.system(),
+        () -> isOpen,
+        Metrics.none());
+  }
 
   @Tag("audits")
   @Test
@@ -188,6 +195,56 @@ class DirectAuditsIT {
           () -> assertThat(afterRevocation).as("after a revocation").containsOnly(5),
           () -> assertThat(withWrongClock).as("with a wrong clock").isSubsetOf(5));
     }
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
+  void answeringProbesAtTheLastMomentAvoidsNoAudit(@TempDir Path directory)
+      throws IOException, InterruptedException {
+    isOpen = true;
+    try (LocalNetwork network = start(directory);
+        Auditor waiting =
+            newAuditor(withLateCoordinator(INVENTS), settings(Duration.ofSeconds(3)))) {
+      network.modifyNode(
+          INVENTS,
+          CheatingNode.droppingVerified(1, CheatingNode.missing(Optional.empty()))::around);
+      OperatorId cheater = TestNetwork.operator(INVENTS);
+      ClusterView view = network.view();
+
+      int paidRounds = 0;
+      Sampler.Round round;
+      do {
+        round = waiting.round(view, granted(view), 0);
+        paidRounds += round.latencyMicros().containsKey(cheater) ? 1 : 0;
+        assertThat(paidRounds).as("paid rounds without a failed audit").isLessThan(10);
+      } while (round.audits().getOrDefault(cheater, AuditTally.NONE).counted() == 0);
+    }
+  }
+
+  /** Returns a transport on which the answers of one coordinator arrive at their deadline. */
+  private RpcTransport withLateCoordinator(int slot) {
+    return ForwardedAudits.proxy(
+        RpcTransport.class,
+        (_, method, arguments) -> {
+          Object result = ForwardedAudits.call(transport, method, arguments);
+          return result instanceof RpcLink link
+                  && link.target().api() == Api.COORDINATOR
+                  && link.target().peer().equals(LocalNetwork.nodeKey(slot).peerId())
+              ? answeringAtTheDeadline(link)
+              : result;
+        });
+  }
+
+  private static RpcLink answeringAtTheDeadline(RpcLink real) {
+    return ForwardedAudits.proxy(
+        RpcLink.class,
+        (_, method, arguments) -> {
+          Object result = ForwardedAudits.call(real, method, arguments);
+          if (method.getName().equals("callAndWait")) {
+            await().until(() -> ((Deadline) arguments[2]).hasPassed(Ticker.system()));
+          }
+          return result;
+        });
   }
 
   @Test

@@ -71,7 +71,7 @@ final class Auditor implements AutoCloseable {
   }
 
   /**
-   * Runs one round, within the probe timeout.
+   * Runs one round, within a second more than the probe timeout.
    *
    * @param granted a namespace that {@code view} gives the oracle
    * @param time the Unix seconds under which failures are recorded

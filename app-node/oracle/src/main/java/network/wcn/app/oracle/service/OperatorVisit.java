@@ -1,5 +1,6 @@
 package network.wcn.app.oracle.service;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +33,7 @@ import network.wcn.port.time.WallClock;
 
 /**
  * One round's calls to one operator: probes its database and its coordinators, runs the audits that
- * are due, and writes the records for later audits. All calls share one deadline.
+ * are due, and writes the records for later audits.
  *
  * <p>An audit reads back a record that the oracle wrote earlier. If the network may include the
  * reference and the database does not answer directly, the calls go through other operators, called
@@ -45,12 +46,17 @@ final class OperatorVisit {
 
   private static final int MAX_FORWARDERS = 3;
 
-  private final Round round;
+  /** Below the overrun at which {@code RoundRules} discards a round. */
+  private static final Duration MIN_AUDIT_TIME = Duration.ofSeconds(1);
+
   private final OperatorCalls calls;
   private final ClusterView view;
   private final int slot;
   private final ClusterOperator operator;
   private final Queue<Audit> pendingAudits;
+
+  /** Replaced once, after the probes. Attempts that lost a race may still read it. */
+  private volatile Round round;
 
   /**
    * What the visits of one round share.
@@ -93,6 +99,29 @@ final class OperatorVisit {
                 isAnswered ? "answered" : "unanswered")
             .increment();
       }
+    }
+
+    /**
+     * Extends the deadline if the probes have nearly used it up. Otherwise an operator that answers
+     * them at the last moment would be up, and never audited.
+     */
+    Round withTimeForAudits() {
+      long nanos = Math.max(deadline.remainingNanos(ticker), MIN_AUDIT_TIME.toNanos());
+      Deadline extended = Deadline.after(ticker, Duration.ofNanos(nanos));
+      return new Round(
+          scope,
+          kind,
+          records,
+          namespace,
+          forwarders,
+          halfTime,
+          extended,
+          time,
+          settings,
+          clock,
+          ticker,
+          random,
+          metrics);
     }
 
     boolean hasTime() {
@@ -142,6 +171,7 @@ final class OperatorVisit {
       // The operator has switched from the reference, so others can now find these records.
       pendingAudits.removeIf(Audit::isSecret);
     }
+    round = round.withTimeForAudits();
     DueAudits due = new DueAudits(round, calls, operator, pendingAudits);
     if (database.isPresent() && database.get().route.forwarder().isEmpty()) {
       storage = due.ask(database.get().route) ? Storage.SERVED : Storage.FAILED;
