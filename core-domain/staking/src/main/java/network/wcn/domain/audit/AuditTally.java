@@ -32,6 +32,9 @@ public record AuditTally(
 
   private static final int MAX_BPS = 10_000;
 
+  /** With fewer oracles, there is no minority to outvote. */
+  private static final int MIN_ORACLES_FOR_MAJORITY = 3;
+
   /**
    * Checks the counts.
    *
@@ -89,12 +92,13 @@ public record AuditTally(
 
   /**
    * Returns the lower median of the oracles' failure rates: the highest rate that more than half of
-   * them reached. Oracles without any answered audit do not vote.
+   * them reached. An oracle without any answered audit has seen no failure, but does not vote if
+   * there are only two.
    */
   public static int agreedFailedBps(List<AuditTally> oracles) {
     List<Integer> shares =
         oracles.stream()
-            .filter(tally -> tally.answered > 0)
+            .filter(tally -> tally.answered > 0 || oracles.size() >= MIN_ORACLES_FOR_MAJORITY)
             .map(AuditTally::failedBps)
             .sorted()
             .toList();

@@ -49,6 +49,21 @@ public record AuditedReport(
         accounts);
   }
 
+  /**
+   * Returns the failure rates of releases before 0.8.0, in which only oracles with audits voted.
+   */
+  public List<Integer> earlierFailedAuditsBps(List<EpochSamples> oracles) {
+    return uptime.entries().stream()
+        .limit(failedAuditsBps.size())
+        .map(entry ->
+            oracles.stream()
+                .map(oracle -> oracle.auditsOf(entry.id()))
+                .filter(tally -> tally.answered() > 0)
+                .toList())
+        .map(AuditTally::agreedFailedBps)
+        .toList();
+  }
+
   /** Returns the share of failed audits of an operator; 0 if the report has none. */
   public int failedAuditsBps(long id) {
     return IntStream.range(0, failedAuditsBps.size())

@@ -37,7 +37,16 @@ class AuditTallyTest {
   }
 
   @Test
-  void anOracleWithoutAuditsDoesNotVote() {
+  void theOnlyOracleOfThreeWithAuditsCannotAccuse() {
+    assertThat(
+            AuditTally.agreedFailedBps(List.of(tally(100, 100), AuditTally.NONE, AuditTally.NONE)))
+        .isZero();
+    assertThat(AuditTally.agreedFailedBps(List.of(tally(100, 100), tally(100, 9), AuditTally.NONE)))
+        .isEqualTo(900);
+  }
+
+  @Test
+  void oneOfTwoOraclesDoesNotVoteWithoutAudits() {
     assertThat(AuditTally.agreedFailedBps(List.of(AuditTally.NONE, tally(100, 9)))).isEqualTo(900);
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -100,19 +101,21 @@ public final class Reporter {
   }
 
   /**
-   * Like {@link #compute}, but uses the latency rule of earlier releases if that reproduces the
-   * report on the chain.
+   * Like {@link #compute}, but uses the rules of earlier releases if that reproduces the report on
+   * the chain.
    */
   public AuditedReport recompute(Epoch epoch, List<EpochSamples> samplesPerOracle) {
     AuditedReport report = compute(epoch, samplesPerOracle);
-    var legacyReport =
-        new AuditedReport(
-            OperatorUptime.earlierReport(
-                epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch)),
-            report.failedAuditsBps(),
-            report.accounts());
+    EpochReport withMeanLatency =
+        OperatorUptime.earlierReport(
+            epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch));
+    List<Integer> earlierRates = report.earlierFailedAuditsBps(samplesPerOracle);
     Optional<Bytes> accepted = chain.accepted(epoch).map(AcceptedReport::hash);
-    return accepted.equals(Optional.of(hash(legacyReport))) ? legacyReport : report;
+    return Stream.of(report.uptime(), withMeanLatency)
+        .map(uptime -> new AuditedReport(uptime, earlierRates, report.accounts()))
+        .filter(earlier -> accepted.equals(Optional.of(hash(earlier))))
+        .findFirst()
+        .orElse(report);
   }
 
   /** Returns the hash that the chain keeps of a report. */

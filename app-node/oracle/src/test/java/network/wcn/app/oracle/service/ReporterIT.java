@@ -182,6 +182,23 @@ class ReporterIT {
   }
 
   @Test
+  void aReportWithTheFailureRateOfAnEarlierReleaseCanStillBeChecked() {
+    send(new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(10, 500, 2)));
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    var none = new EpochSamples(FIRST, Map.of());
+    EpochSamples accuser =
+        none.withAudits(0, Map.of(1L, new AuditTally(100, 9, Map.of(), List.of())));
+    List<EpochSamples> oracles = List.of(accuser, none, none);
+    Reporter reporter = new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE);
+    send(
+        new IncentiveCall.SubmitAuditedReport(
+            reporter.compute(FIRST, List.of(accuser)), 1, List.of()));
+
+    assertThat(reporter.recompute(FIRST, oracles).failedAuditsBps()).containsExactly(900);
+    assertThat(reporter.compute(FIRST, oracles).failedAuditsBps()).containsExactly(0);
+  }
+
+  @Test
   void aVoidedReportIsSentAgainOnlyByHand() {
     Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of(), Reporter.Keys.NONE);
     DevelopmentChain.moveTo(process.port(), FIRST.plus(1).finalAt());
