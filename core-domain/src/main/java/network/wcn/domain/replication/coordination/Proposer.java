@@ -75,6 +75,12 @@ abstract sealed class Proposer extends ParentCoordination
    */
   private static final int CHECKS_PER_TURN = 5;
 
+  /** After this many pauses, a request gets a {@linkplain #headStart head start}. */
+  private static final int PAUSES_BEFORE_HEAD_START = 3;
+
+  /** Keeps the head starts of many competitors from adding up to a ballot far in the future. */
+  private static final long MAX_HEAD_START_MICROS = 1_000_000;
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** Negative, because the timer of a ballot round has the round's number as its ID. */
@@ -109,6 +115,7 @@ abstract sealed class Proposer extends ParentCoordination
   private record AcceptingWithdrawal(BallotRound votes) implements State {}
 
   private final long jitterSeed;
+  private final RecordVersion firstBallot;
   private Duration waitedForTurn = Duration.ZERO;
   private State state = new Waiting();
   private RecordVersion ballot;
@@ -132,6 +139,7 @@ abstract sealed class Proposer extends ParentCoordination
 
   Proposer(CoordinationContext context, RecordVersion firstBallot, long jitterSeed) {
     super(context);
+    this.firstBallot = firstBallot;
     this.ballot = firstBallot;
     this.jitterSeed = jitterSeed;
   }
@@ -449,7 +457,26 @@ abstract sealed class Proposer extends ParentCoordination
    */
   private void retryAbove(RecordVersion higher) {
     boolean wasBallotStale = isFirstOrAfterPause && state instanceof Preparing;
-    retryAbove(higher, wasBallotStale ? Duration.ZERO : nextPause());
+    if (wasBallotStale) {
+      retryAbove(headStart(higher), Duration.ZERO);
+    } else {
+      retryAbove(higher, nextPause());
+    }
+  }
+
+  /**
+   * Returns a ballot that is ahead of the clock, if the request keeps losing. Otherwise a steady
+   * writer would starve it, because each new request begins with a newer timestamp.
+   */
+  private RecordVersion headStart(RecordVersion higher) {
+    if (pauseCount < PAUSES_BEFORE_HEAD_START) {
+      return higher;
+    }
+    long ahead =
+        Math.min(
+            higher.micros() + context.plan().hedgeDelay().toNanos() / 1_000,
+            firstBallot.micros() + MAX_HEAD_START_MICROS);
+    return new RecordVersion(Math.max(higher.micros(), ahead));
   }
 
   private void retryAbove(RecordVersion higher, Duration pause) {

@@ -193,6 +193,22 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
+  void aSteadyWriterDoesNotStarveACoordinator() {
+    replicas.isLost =
+        ask -> {
+          long elapsedMillis =
+              replicas.calls + replicas.pauses.stream().mapToLong(Duration::toMillis).sum();
+          var rival =
+              new ReplicaRequest.Prepare(LOCK, new RecordVersion(MICROS + elapsedMillis * 1_000));
+          replicas.serve(ask.replica(), ReplicaMessages.toWire(rival, ask.keyspaceVersion()));
+          return false;
+        };
+
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(3, replicas.pauses.size());
+  }
+
+  @Test
   void aCoordinatorThatIsAlwaysOutbidPausesLongerAndGivesUp() {
     replicas.isLost =
         ask -> {
