@@ -1,18 +1,19 @@
 package network.wcn.bench.load;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.RecordDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.record.Expiration;
 
 /** Callers that make the atomic updates of the gateway's commands, each on its own keys. */
 public final class AtomicCallers {
@@ -48,8 +49,12 @@ public final class AtomicCallers {
     Supplier<IntPredicate> newCaller =
         () -> {
           Bytes key = newKey("hash-");
-          records.hmset(
-              key, FIELDS.stream().collect(Collectors.toMap(name -> name, _ -> VALUE)), TTL);
+          records
+              .key(key)
+              .update(draft -> {
+                FIELDS.forEach(name -> draft.map().field(name).set(VALUE, defaultExpiration()));
+                return true;
+              });
           return turn -> overwrite(key, FIELDS.get(turn % FIELDS.size()));
         };
     return run(OperationKind.HSET, duration, newCaller, "a stored field was missing");
@@ -75,9 +80,14 @@ public final class AtomicCallers {
         .update(draft -> {
           RecordDraft field = draft.map().field(name);
           boolean existed = !draft.single().exists() && field.exists();
-          field.set(VALUE, TTL);
+          field.set(VALUE, defaultExpiration());
           return existed;
         });
+  }
+
+  /** With an explicit TTL, each update would also look for the TTL note of an old gateway. */
+  private static Expiration defaultExpiration() {
+    return Expiration.ofDefault(Instant.now().plus(TTL).getEpochSecond());
   }
 
   private static Bytes newKey(String prefix) {
