@@ -41,33 +41,42 @@ final class ReferenceCount {
   }
 
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    if (vote != null) {
+    if (call.round() == round) {
+      addCount(reply);
+    } else if (vote != null) {
       vote.onReply(call, reply);
-      return;
     }
-    if (call.round() != round || calls.isAnswered()) {
-      return;
+    if (!calls.isAnswered() && (vote == null || vote.isTooCostly())) {
+      decide();
     }
+  }
+
+  private void addCount(ReplicaReply reply) {
     if (reply
         instanceof
         ReplicaReply.Answered(
             StorageResponse.Succeeded(Answer.Cardinality(long count), var unused))) {
       counts.add(count);
+      counts.sort(Long::compareUnsigned);
     } else {
       failures.add(reply);
     }
+  }
+
+  private void decide() {
     int majority = MajorityQuorum.majorityOf(replicas.size());
     if (!failures.isQuorumPossible()) {
       calls.answer(StorageResponse.of(failures.refusal()));
     } else if (counts.size() >= majority) {
-      counts.sort(Long::compareUnsigned);
       long median = counts.get(majority - 1);
       decide(median, Collections.frequency(counts, median) >= majority);
     }
   }
 
   private void decide(long median, boolean isReportedByMajority) {
-    if (median != 0 && Long.compareUnsigned(median, ReferenceFieldVote.MAX_COUNTED_FIELDS) <= 0) {
+    if (vote == null
+        && median != 0
+        && Long.compareUnsigned(median, ReferenceFieldVote.MAX_COUNTED_FIELDS) <= 0) {
       vote = new ReferenceFieldVote(read, replicas, median, calls);
       vote.begin();
     } else if (isReportedByMajority || calls.outstanding(Purpose.QUERY, round) == 0) {

@@ -49,6 +49,7 @@ final class ReferenceFieldVote {
   private long liveBytes;
   private int rounds;
   private int roundsWithoutProgress;
+  private boolean isTooCostly;
   private Round round;
 
   /** One page from each replica. */
@@ -75,7 +76,7 @@ final class ReferenceFieldVote {
     this(scan, replicas, /* estimatedCount= */ 0, calls);
   }
 
-  /** Prepares a vote. {@code estimatedCount} is the answer if an exact count is too costly. */
+  /** Prepares a vote. {@code estimatedCount} predicts the cost of a count. */
   ReferenceFieldVote(
       Operation.MapRead read, List<Integer> replicas, long estimatedCount, PendingCalls calls) {
     this.read = read;
@@ -94,8 +95,13 @@ final class ReferenceFieldVote {
     calls.askAll(replicas, Purpose.QUERY, round.number, calls.plainRequest(round.scan));
   }
 
+  /** Returns whether a count was given up, so that the caller has to answer. */
+  boolean isTooCostly() {
+    return isTooCostly;
+  }
+
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    if (call.round() != round.number || calls.isAnswered()) {
+    if (call.round() != round.number || calls.isAnswered() || isTooCostly) {
       return;
     }
     if (reply
@@ -149,7 +155,7 @@ final class ReferenceFieldVote {
       round = new Round(round.pages.decidedUntil(), fields);
       begin();
     } else if (read instanceof Operation.HCard) {
-      calls.answer(StorageResponse.of(new Answer.Cardinality(estimatedCount)));
+      isTooCostly = true;
     } else {
       refuse(Refusal.network("the replicas' pages have no entry in common"));
     }

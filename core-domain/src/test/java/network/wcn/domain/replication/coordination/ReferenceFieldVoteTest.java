@@ -169,6 +169,18 @@ class ReferenceFieldVoteTest {
   }
 
   @Test
+  void oneMissedDeletionDoesNotChangeTheCountOfAMapOfLargeValues() {
+    Bytes large = Bytes.wrap(new byte[100_000]);
+    for (int stale : ALL) {
+      group = plainGroup();
+      fill(100, StoredRecord.value(large, new Expiration(NOW + 9), version(1)));
+      missDeletions(stale);
+
+      assertEquals(100, count(), "replica " + stale);
+    }
+  }
+
+  @Test
   void aMapWhosePagesFitNoFrameIsStillCounted() {
     fill(3, VALUE);
     missDeletions(ALL);
