@@ -90,6 +90,7 @@ public final class BackupCopy {
               new TransferSchedule.Attempt(0, transfer, sourceSlots),
               vouched,
               mayLackTombstones,
+              /* receivesWrites= */ false,
               nowUnixSeconds));
       for (int slot : sourceSlots) {
         backup.sources.computeIfAbsent(

@@ -13,6 +13,7 @@ import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
@@ -41,7 +42,9 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * <p>A source that may {@linkplain RepairReply#mayLackTombstones lack tombstones} cannot show that
  * a recent value was deleted. With such a source, the holders of all values are counted. It may
  * also show a stale value with the version of a later TTL change. So if another replica has sent a
- * different value with that version, the value itself needs a second holder.
+ * different value with that version, the value itself needs a second holder. So does a value whose
+ * version may date from between two passes. If that is a real write, its coordinator sends it to
+ * the local database too.
  *
  * <p>An expired value is always stored. Otherwise the first holder's copy could be skipped, and the
  * second holder may have missed the TTL change that made it expire.
@@ -68,6 +71,10 @@ public final class ShardCopy {
 
   private final Map<Pass, Long> vouchedSeconds;
   private final boolean mayLackTombstones;
+
+  /** Whether the target gets the writes that are made during the copy. A backup does not. */
+  private final boolean receivesWrites;
+
   private final long nowUnixSeconds;
 
   /**
@@ -108,7 +115,8 @@ public final class ShardCopy {
     }
     boolean mayLackTombstones =
         statuses.values().stream().anyMatch(status -> status.mayLackTombstones(nowUnixSeconds));
-    return new ShardCopy(attempt, vouched, mayLackTombstones, nowUnixSeconds);
+    return new ShardCopy(
+        attempt, vouched, mayLackTombstones, /* receivesWrites= */ true, nowUnixSeconds);
   }
 
   /**
@@ -118,15 +126,22 @@ public final class ShardCopy {
    *     pass without an entry vouches for nothing
    */
   public ShardCopy(Attempt attempt, Map<Pass, Long> vouchedSeconds, long nowUnixSeconds) {
-    this(attempt, vouchedSeconds, /* mayLackTombstones= */ false, nowUnixSeconds);
+    this(
+        attempt,
+        vouchedSeconds,
+        /* mayLackTombstones= */ false,
+        /* receivesWrites= */ true,
+        nowUnixSeconds);
   }
 
   ShardCopy(
       Attempt attempt,
       Map<Pass, Long> vouchedSeconds,
       boolean mayLackTombstones,
+      boolean receivesWrites,
       long nowUnixSeconds) {
     this.mayLackTombstones = mayLackTombstones;
+    this.receivesWrites = receivesWrites;
     passes.addAll(reads(attempt));
     this.vouchedSeconds = Map.copyOf(vouchedSeconds);
     this.witnesses = attempt.witnesses();
@@ -233,7 +248,10 @@ public final class ShardCopy {
     long valueHash = Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray());
     int withVersion = addHolder(pass, keyHash ^ record.header().version().micros());
     int withValue = addHolder(pass, keyHash ^ valueHash);
-    return isKept && (withVersion == bitOf(pass) || withValue != bitOf(pass));
+    boolean isConcurrent =
+        record.header().version().unixSeconds() >= nowUnixSeconds - Retention.LEEWAY_SECONDS;
+    boolean needsSecondHolder = withVersion != bitOf(pass) || (receivesWrites && isConcurrent);
+    return isKept && (!needsSecondHolder || withValue != bitOf(pass));
   }
 
   /** Notes that {@code pass} has something. Returns a bit mask of all passes that had it so far. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +124,21 @@ class ShardCopyTest {
                             new ShardCopy.Pass.Copy(slot), KEY, slot == staleSlot ? stale : right)
                         .stream()))
         .containsOnly(right);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4})
+  void aStaleValueIsNotCopiedIfTheRecordIsRenewedBetweenThePasses(int staleSlot) {
+    ShardCopy copy = copyFromTheReference();
+    List<Bytes> stored = new ArrayList<>();
+
+    for (int slot = 1; slot <= 4; slot++) {
+      Bytes value = Bytes.utf8(slot == staleSlot ? "stale" : "right");
+      StoredRecord renewed = new StoredRecord(valueAged(-slot).header(), value);
+      copy.toStore(new ShardCopy.Pass.Copy(slot), KEY, renewed).ifPresent(_ -> stored.add(value));
+    }
+
+    assertThat(stored).containsOnly(Bytes.utf8("right"));
   }
 
   @Test
