@@ -146,9 +146,14 @@ final class ShardCopier implements AutoCloseable {
   Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view) {
     Attempt attempt = effect.attempt();
     Map<Pass, RepairReply> replies = new HashMap<>();
+    // A status holds only for the node that sent it. The operator's other node may run the
+    // reference, and then a copy through it lacks tombstones.
+    Map<Pass, RpcLink> links = new HashMap<>();
     for (Pass read : ShardCopy.reads(attempt)) {
       try {
-        replies.put(read, statuses.ask(linkOf(read), view.releases()));
+        RpcLink link = linkOf(read);
+        links.put(read, link);
+        replies.put(read, statuses.ask(link, view.releases()));
       } catch (MissedException e) {
         return failureOf(read, e.miss());
       }
@@ -161,7 +166,7 @@ final class ShardCopier implements AutoCloseable {
         throw new TransferException(e.miss().why(), e);
       }
     }
-    return copy(attempt.shards(), copy, effect.keyspaceVersion());
+    return copy(attempt.shards(), copy, links, effect.keyspaceVersion());
   }
 
   private void reportReferenceOrigin(ShardSet shards) throws MissedException {
@@ -177,7 +182,8 @@ final class ShardCopier implements AutoCloseable {
    * Runs all passes of a copy. Continues even if the disk is full, because later passes may free
    * space.
    */
-  Optional<Failure> copy(ShardSet shards, ShardCopy copy, long keyspaceVersion) {
+  private Optional<Failure> copy(
+      ShardSet shards, ShardCopy copy, Map<Pass, RpcLink> links, long keyspaceVersion) {
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data"
@@ -186,7 +192,8 @@ final class ShardCopier implements AutoCloseable {
     boolean isStored = true;
     for (Pass pass : copy.passes()) {
       try {
-        isStored &= runPass(copy, pass, linkOf(pass), shards, keyspaceVersion);
+        isStored &=
+            runPass(copy, pass, links.getOrDefault(pass, database), shards, keyspaceVersion);
       } catch (MissedException e) {
         if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_SHARDS)) {
           return failureOf(pass, e.miss());

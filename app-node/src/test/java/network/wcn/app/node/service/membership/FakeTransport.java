@@ -3,6 +3,7 @@ package network.wcn.app.node.service.membership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import network.wcn.app.node.service.FakeLink;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.LinkTarget;
@@ -17,6 +18,15 @@ import network.wcn.port.rpc.ServerSettings;
  */
 public final class FakeTransport implements RpcTransport {
   private final List<FakeLink> dialled = new ArrayList<>();
+  private final Function<LinkTarget, FakeLink> newLink;
+
+  public FakeTransport() {
+    this(FakeLink::new);
+  }
+
+  public FakeTransport(Function<LinkTarget, FakeLink> newLink) {
+    this.newLink = newLink;
+  }
 
   /** Returns every link that was dialled, in order. */
   List<FakeLink> dialled() {
@@ -35,7 +45,7 @@ public final class FakeTransport implements RpcTransport {
 
   @Override
   public RpcLink dial(LinkTarget target, LinkSettings settings) {
-    FakeLink link = new FakeLink(target);
+    FakeLink link = newLink.apply(target);
     dialled.add(link);
     return link;
   }

@@ -23,6 +23,7 @@ import network.wcn.app.node.service.membership.FakeTransport;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
@@ -32,14 +33,19 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardTransfer;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.FailureKind;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
+import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
+import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.rpc.QueuedFrames;
@@ -47,6 +53,7 @@ import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
+import network.wcn.wire.storage.RepairCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,6 +73,7 @@ class ShardCopierTest {
       record(keys(shard -> shard.compareTo(RANGE.last()) > 0).findFirst().orElseThrow());
 
   private Optional<ShardCopier> fetcher = Optional.empty();
+  private long nowNanos;
 
   private static Stream<Bytes> keys(Predicate<ShardId> where) {
     return IntStream.iterate(0, i -> i + 1)
@@ -105,21 +113,25 @@ class ShardCopierTest {
   }
 
   private ShardCopier copier(RpcLink database) {
-    Ticker ticker = Ticker.system();
+    return copier(database, new FakeTransport());
+  }
+
+  private ShardCopier copier(RpcLink database, FakeTransport transport) {
+    Ticker ticker = () -> nowNanos;
     TransferPace pace = new TransferPace("rx", () -> 0, ticker, _ -> {}, Metrics.none());
     TransferTimeouts watch = new TransferTimeouts(Duration.ofMinutes(1), ticker);
-    ClusterLinks nobody =
+    ClusterLinks sources =
         new ClusterLinks(
-            new PeerConnectionPolicy(1),
+            new PeerConnectionPolicy(10),
             _ -> OptionalInt.empty(),
             ClusterView::nodes,
             OperatorLink.NOBODY,
             node -> new NodeAddresses(Optional.empty()).secondary(node, Api.REPLICA),
-            new FakeTransport(),
+            transport,
             ClusterLinks.BULK,
             ticker);
     fetcher =
-        Optional.of(new ShardCopier(nobody, database, pace, watch, WallClock.system(), ticker));
+        Optional.of(new ShardCopier(sources, database, pace, watch, WallClock.system(), ticker));
     return fetcher.get();
   }
 
@@ -402,5 +414,38 @@ class ShardCopierTest {
     assertEquals(1, copy.passes().size(), "nothing is swept");
     assertTrue(DataTransferCodec.decodeRequest(source.sent().getFirst()).allowsIncomplete());
     assertEquals(RECORDS.size() + 1, database.sent().size());
+  }
+
+  /** If only one of the nodes runs the reference, the other's status would promise tombstones. */
+  @Test
+  void recordsAreReadThroughTheNodeThatSentTheStatus() {
+    List<LinkTarget> asked = new ArrayList<>();
+    class Node extends FakeLink {
+      Node(LinkTarget target) {
+        super(target);
+      }
+
+      @Override
+      public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+        asked.add(target());
+        nowNanos += Duration.ofSeconds(1).toNanos(); // Now it is the other node's turn.
+        outcome.answered(RepairCodec.encodeReply(new RepairReply.Unsupported()));
+      }
+
+      @Override
+      public FrameStream open(RpcMethod method, Deadline deadline) {
+        asked.add(target());
+        return sending(accepted(), item(new DataItem.Done(0)));
+      }
+    }
+    ClusterView view = new TestNetwork().view();
+    ShardCopier copier = copier(FakeLink.streaming(sending(STORED)), new FakeTransport(Node::new));
+    copier.follow(view);
+    ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
+
+    var effect = new MigrationEffect.Copy(1, new Attempt(1, join, List.of(0)), VERSION);
+    assertEquals(Optional.empty(), copier.copy(effect, view));
+
+    assertEquals(List.of(asked.getFirst(), asked.getFirst()), asked);
   }
 }
