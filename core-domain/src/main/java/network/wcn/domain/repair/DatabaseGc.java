@@ -137,6 +137,24 @@ public final class DatabaseGc {
     }
   }
 
+  /**
+   * Returns {@code origin} with a full day left if no node runs repairs, as behind nodes of the
+   * reference. Otherwise a stale value among the copied records would miss its vote, and the first
+   * repair would spread it.
+   *
+   * <p>An origin that has expired, as during a downtime, is renewed only once it is clear that the
+   * nodes are not merely starting.
+   */
+  public ReferenceOrigin renewed(ReferenceOrigin origin, long wallSeconds) {
+    boolean lacksRepairs =
+        origin.isRecent(wallSeconds)
+            ? state.history().isEmpty()
+            : LegacyGc.appliesToOwnNodes(secondsWithoutCheckIn);
+    return lacksRepairs
+        ? origin.with(ReferenceOrigin.of(origin.shards(), wallSeconds), wallSeconds)
+        : origin;
+  }
+
   /** Begins a new generation. */
   public void requestRepair() {
     generation++;

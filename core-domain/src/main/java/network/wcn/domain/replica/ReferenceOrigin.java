@@ -11,7 +11,8 @@ import network.wcn.domain.record.Retention;
  * that a quorum has acknowledged. If the copy told a coordinator that it has never seen such a
  * record, the value on a replica that missed the delete would win. So for these shards the database
  * replies in the reference's format, in which "not found" may hide a delete. That ends after a day,
- * when every other database may have purged these tombstones too.
+ * when every other database may have purged these tombstones too. The day begins only when a node
+ * runs repairs ({@code DatabaseGc.renewed}).
  *
  * <p>The rule is the same for a switch, an import, a migration and a rebuild. A restored database
  * is rebuilt, and so takes its origin from its sources.

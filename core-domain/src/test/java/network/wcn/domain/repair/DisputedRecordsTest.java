@@ -87,4 +87,30 @@ class DisputedRecordsTest {
     assertThat(replicas.a.records).doesNotContainKey(key);
     assertThat(replicas.b.records).doesNotContainKey(key);
   }
+
+  @ParameterizedTest
+  @CsvSource({"0", "2"})
+  void aStaleValueDoesNotSpreadAfterDaysBehindNodesOfTheReference(int daysStopped) {
+    RecordKey key = ThreeReplicas.key(1);
+    StoredRecord written = replicas.value();
+    replicas.write(key, written);
+    ThreeReplicas.Member c = replicas.c;
+    c.records.put(key, new StoredRecord(replicas.value().header(), Bytes.utf8("stale")));
+    c.origin = ReferenceOrigin.of(ShardSet.ALL, replicas.now);
+    replicas.write(key, StoredRecord.bareExpiration(Expiration.NEVER, replicas.version()));
+    StoredRecord renewed = replicas.a.records.get(key);
+
+    replicas.now += daysStopped * ThreeReplicas.DAY;
+    for (long uptime = 0; uptime < 2 * ThreeReplicas.DAY; uptime += 300) {
+      replicas.now += 300;
+      var _ = c.gc.tick(uptime, replicas.now, replicas.now, c.health);
+      c.origin = c.gc.renewed(c.origin, replicas.now);
+      c.gc.noteOrigin(c.origin, replicas.now);
+    }
+    c.restart();
+    replicas.settle();
+
+    assertThat(replicas.a.records).containsEntry(key, renewed);
+    assertThat(replicas.b.records).containsEntry(key, renewed);
+  }
 }

@@ -168,6 +168,7 @@ final class ThreeReplicas {
 
     private void runOneSecond() {
       GcCutoff cutoff = gc.tick(++uptime, now, now, health);
+      origin = gc.renewed(origin, now);
       gc.noteOrigin(origin, now);
       records
           .values()

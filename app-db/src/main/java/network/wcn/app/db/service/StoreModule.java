@@ -127,7 +127,7 @@ abstract class StoreModule {
       Readiness readiness,
       WallClock clock,
       Ticker ticker) {
-    return new GcService(directory, store, origin::get, gcTime, readiness, clock, ticker);
+    return new GcService(directory, store, origin, gcTime, readiness, clock, ticker);
   }
 
   @Provides

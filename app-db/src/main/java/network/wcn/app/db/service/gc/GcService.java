@@ -8,10 +8,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.GcFile;
+import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.repair.DatabaseGc;
@@ -43,7 +43,7 @@ public final class GcService {
 
   private final Path directory;
   private final RestorableStore store;
-  private final Supplier<ReferenceOrigin> origin;
+  private final OriginFile origin;
   private final EngineGcTime engineGcTime;
   private final Readiness readiness;
   private final WallClock clock;
@@ -62,7 +62,7 @@ public final class GcService {
   public GcService(
       Path directory,
       RestorableStore store,
-      Supplier<ReferenceOrigin> origin,
+      OriginFile origin,
       EngineGcTime engineGcTime,
       Readiness readiness,
       WallClock clock,
@@ -89,6 +89,7 @@ public final class GcService {
   /** Call this every second, from one thread. The state is saved before the engine acts on it. */
   public void tick() {
     GcCutoff cutoff = advance();
+    origin.add(renewedOrigin());
     GcState state = state();
     boolean hasJumped = state.clock().jumpSeconds() > 0 && saved.clock().jumpSeconds() == 0;
     if (hasJumped) {
@@ -120,6 +121,10 @@ public final class GcService {
     GcCutoff cutoff = gc.tick(uptimeSeconds(), now, engineGcTime.newestWriteSeconds(), health());
     gc.noteOrigin(origin.get(), now);
     return cutoff;
+  }
+
+  private synchronized ReferenceOrigin renewedOrigin() {
+    return gc.renewed(origin.get(), clock.unixSeconds());
   }
 
   public DatabaseGc.Health health() {

@@ -18,10 +18,12 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.store.GcFile;
+import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -75,7 +77,7 @@ class GcServiceTest {
           new GcService(
               directory,
               store,
-              () -> ReferenceOrigin.NONE,
+              new OriginFile(directory, clock),
               engineClock,
               new Readiness(),
               clock,
@@ -137,7 +139,7 @@ class GcServiceTest {
           new GcService(
               shop.database,
               shop.store,
-              () -> ReferenceOrigin.NONE,
+              new OriginFile(shop.database, clock),
               new EngineGcTime(clock),
               readiness,
               clock,
@@ -164,5 +166,22 @@ class GcServiceTest {
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertThat(GcFile.read(shop.database, shop.store).gcHorizonSeconds()).isEqualTo(START);
     }
+  }
+
+  @Test
+  void theDayAfterACopyFromTheReferenceBeginsWhenANodeRunsRepairs() {
+    WallClock clock = () -> wallSeconds.get() * 1_000_000;
+    var _ = kindAfterRunning("rocksdb", 0, GcServiceTest::write);
+    new OriginFile(directory, clock).add(ReferenceOrigin.of(ShardSet.ALL, START));
+
+    for (int halfDays = 0; halfDays < 3; halfDays++) {
+      var _ = kindAfterRunning("rocksdb", DAY / 2, _ -> {});
+    }
+    assertThat(new OriginFile(directory, clock).recentShardCount()).isPositive();
+
+    for (int halfDays = 0; halfDays < 2; halfDays++) {
+      var _ = kindAfterRunning("rocksdb", DAY / 2, _ -> peerIsConfirmedAt(wallSeconds.get()));
+    }
+    assertThat(new OriginFile(directory, clock).recentShardCount()).isZero();
   }
 }
