@@ -3,6 +3,7 @@ package network.wcn.domain.repair;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
@@ -146,9 +147,21 @@ public sealed interface RepairReply {
    * @param sums for each bucket that has records, the sum of their hashes
    * @param heldBytes the size of the tombstones that are more than a day old
    * @param cutAt the last key of the page; empty if the page covers the whole range
+   * @param ofLongKeys the hash of each record with a {@linkplain RepairScan long key}, by the key's
+   *     digest; empty before 0.8.0
    */
-  record Hashes(Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt)
-      implements RepairReply {}
+  record Hashes(
+      Map<Integer, Long> sums,
+      long records,
+      long heldBytes,
+      Optional<RecordKey> cutAt,
+      Optional<Map<Bytes, Long>> ofLongKeys)
+      implements RepairReply {
+    public Hashes(
+        Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt) {
+      this(sums, records, heldBytes, cutAt, Optional.empty());
+    }
+  }
 
   /**
    * Records, in the order of their range.

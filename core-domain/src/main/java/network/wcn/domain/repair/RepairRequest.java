@@ -2,6 +2,7 @@ package network.wcn.domain.repair;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
@@ -50,8 +51,17 @@ public sealed interface RepairRequest {
   record Hash(RepairRange range, int scale, long nowUnixSeconds, long gcHorizonSeconds)
       implements RepairRequest {}
 
-  /** Asks for the {@link RepairReply.Rows} in some buckets, including all tombstones. */
-  record Read(RepairRange range, List<Integer> buckets) implements RepairRequest {}
+  /**
+   * Asks for the {@link RepairReply.Rows} in some buckets, including all tombstones.
+   *
+   * @param longKey the digest of a {@linkplain RepairScan long key} to read instead of buckets
+   */
+  record Read(RepairRange range, List<Integer> buckets, Optional<Bytes> longKey)
+      implements RepairRequest {
+    public Read(RepairRange range, List<Integer> buckets) {
+      this(range, buckets, Optional.empty());
+    }
+  }
 
   /** Merges records into the database. */
   record Store(List<RepairReply.Row> rows) implements RepairRequest {}

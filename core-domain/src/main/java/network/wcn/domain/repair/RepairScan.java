@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.KeyPosition;
 import network.wcn.domain.keyspace.ShardId;
@@ -25,6 +26,9 @@ import network.wcn.domain.replication.reads.RecordHasher;
 /**
  * Reads a database's records for a {@link RepairSession}, one bounded page at a time.
  *
+ * <p>A <em>long key</em> cannot end a page, because a range with such bounds would not fit into a
+ * message. Its record is therefore in no bucket, but is hashed and read alone, by the key's digest.
+ *
  * @param pageRecords how many records a page has at most
  */
 public record RepairScan(KeyScan.Records records, int pageRecords) {
@@ -35,7 +39,7 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
 
   private static final long MAX_HASHED_BYTES = 32 << 20;
   private static final long MAX_SENT_BYTES = 1 << 20;
-  private static final int MAX_KEY_BYTES = 1 << 20;
+  private static final int MAX_SHORT_KEY_BYTES = 1 << 20;
 
   /** The size of a record's header and namespace, roughly. */
   private static final int OVERHEAD_BYTES = 60;
@@ -45,13 +49,21 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
 
   /**
    * Returns whether repair covers this record. Paxos ballots and the nodes' own records differ
-   * between replicas by design. Very long keys are excluded because a range with such bounds would
-   * not fit into a message.
+   * between replicas by design.
    */
   static boolean isReplicated(RecordKey key) {
     return !key.namespace().equals(Namespace.OF_BALLOTS)
-        && !key.namespace().equals(Namespace.OF_NODES)
-        && key.sizeBytes() <= MAX_KEY_BYTES;
+        && !key.namespace().equals(Namespace.OF_NODES);
+  }
+
+  private static boolean isLong(RecordKey key) {
+    return key.sizeBytes() > MAX_SHORT_KEY_BYTES;
+  }
+
+  private static Bytes digestOf(RecordKey key) {
+    Bytes field =
+        key instanceof RecordKey.Field fieldKey ? Sha256.of(fieldKey.field()) : Bytes.empty();
+    return Sha256.of(key.namespace().toBytes(), Sha256.of(key.key()), field);
   }
 
   /** Returns the hashes of the first page of the requested range. */
@@ -60,6 +72,7 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     int scale = Math.clamp(request.scale(), 1, MAX_SCALE);
     Page page = new Page(scale * pageRecords, scale * MAX_HASHED_BYTES);
     Map<Integer, Long> sums = new HashMap<>();
+    Map<Bytes, Long> ofLongKeys = new HashMap<>();
     LongSummaryStatistics heldTombstoneBytes = new LongSummaryStatistics();
     walk(
         request.range(),
@@ -71,16 +84,21 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
             RecordHasher hash = new RecordHasher();
             hash.add(
                 key, record.header(), record.isLive(now) ? record.payload() : Bytes.empty(), now);
-            sums.merge(bucketOf(key), hash.value(), Long::sum);
+            if (isLong(key)) {
+              ofLongKeys.put(digestOf(key), hash.value());
+            } else {
+              sums.merge(bucketOf(key), hash.value(), Long::sum);
+            }
             heldTombstoneBytes.accept(
                 record.header().isRemembered(now) ? 0 : key.sizeBytes() + OVERHEAD_BYTES);
           }
           return true;
         });
-    return new RepairReply.Hashes(sums, page.count, heldTombstoneBytes.getSum(), page.cutAt);
+    return new RepairReply.Hashes(
+        sums, page.count, heldTombstoneBytes.getSum(), page.cutAt, Optional.of(ofLongKeys));
   }
 
-  /** Returns the first records of the requested buckets. */
+  /** Returns the first records of the requested buckets, or that of the long key. */
   public RepairReply.Rows read(RepairRequest.Read request) {
     Set<Integer> buckets = new HashSet<>(request.buckets());
     Page page = new Page(pageRecords, MAX_SENT_BYTES);
@@ -88,7 +106,12 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
     walk(
         request.range(),
         (key, record) -> {
-          if (!buckets.contains(bucketOf(key))) {
+          if (isLong(key)
+              && request.longKey().filter(wanted -> wanted.equals(digestOf(key))).isPresent()) {
+            rows.add(new RepairReply.Row(key, record));
+            return false;
+          }
+          if (isLong(key) || !buckets.contains(bucketOf(key))) {
             return true;
           }
           boolean fits = page.add(key, record);
@@ -154,7 +177,7 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
             .toList();
   }
 
-  /** Counts records until a limit is reached. The first record always fits. */
+  /** Counts records until a limit is reached. All fit until one can end the page. */
   private static final class Page {
     private final int maxCount;
     private long bytesLeft;
@@ -169,12 +192,12 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
 
     boolean add(RecordKey key, StoredRecord record) {
       bytesLeft -= key.sizeBytes() + record.payload().size() + OVERHEAD_BYTES;
-      if (count == maxCount || (count > 0 && bytesLeft < 0)) {
+      if (last.isPresent() && (count >= maxCount || bytesLeft < 0)) {
         cutAt = last;
         return false;
       }
       count++;
-      last = Optional.of(key);
+      last = isLong(key) ? last : Optional.of(key);
       return true;
     }
   }

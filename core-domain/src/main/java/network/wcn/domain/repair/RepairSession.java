@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
@@ -114,8 +115,8 @@ public final class RepairSession {
   /** The keys that have not been hashed yet; empty after the last page. */
   private Optional<RepairRange> remainingRange = Optional.empty();
 
-  /** The request for the buckets of the current page that differ, if any. */
-  private Optional<RepairRequest.Read> pendingRead = Optional.empty();
+  /** The requests for the records of the current page that differ. */
+  private final Deque<RepairRequest.Read> pendingReads = new ArrayDeque<>();
 
   private boolean hasFetchedAll = true;
   private boolean isPeerConfirmed = true;
@@ -173,8 +174,8 @@ public final class RepairSession {
               .map(dispute -> new Operation.Get(dispute.key()))
               .toList());
     }
-    if (pendingRead.isPresent()) {
-      return fetchRows(pendingRead.get(), repairRule.get());
+    if (!pendingReads.isEmpty()) {
+      return fetchRows(pendingReads.getFirst(), repairRule.get());
     }
     return remainingRange.isPresent()
         ? compareHashes(remainingRange.get(), repairRule.get())
@@ -238,16 +239,25 @@ public final class RepairSession {
     // If our page ends earlier, the peer's sums cover more records. That only makes more
     // buckets differ.
     RepairRange page = remaining.cutAt(theirs.cutAt()).cutAt(ours.cutAt());
-    List<Integer> buckets =
-        Stream.concat(ours.sums().keySet().stream(), theirs.sums().keySet().stream())
-            .filter(bucket -> !Objects.equals(ours.sums().get(bucket), theirs.sums().get(bucket)))
-            .distinct()
-            .toList();
-    pendingRead =
-        Optional.of(new RepairRequest.Read(page, buckets)).filter(unused -> !buckets.isEmpty());
+    List<Integer> buckets = differing(ours.sums(), theirs.sums());
+    if (!buckets.isEmpty()) {
+      pendingReads.add(new RepairRequest.Read(page, buckets));
+    }
+    if (ours.ofLongKeys().isPresent() && theirs.ofLongKeys().isPresent()) {
+      for (Bytes digest : differing(ours.ofLongKeys().get(), theirs.ofLongKeys().get())) {
+        pendingReads.add(new RepairRequest.Read(page, List.of(), Optional.of(digest)));
+      }
+    }
     remainingRange = page.until().map(remaining::startingAfter);
     heldBytes += ours.heldBytes() * neighbours.shards().count() / remaining.shards().count();
     return new Step.Advanced(new RepairProgress(Math.max(ours.records(), theirs.records()), 0));
+  }
+
+  private static <K> List<K> differing(Map<K, Long> ours, Map<K, Long> theirs) {
+    return Stream.concat(ours.keySet().stream(), theirs.keySet().stream())
+        .filter(key -> !Objects.equals(ours.get(key), theirs.get(key)))
+        .distinct()
+        .toList();
   }
 
   private static RepairRequest hashRequest(RepairRange range, int scale, RecordRepair repair) {
@@ -264,7 +274,8 @@ public final class RepairSession {
                     && theirs.cutAt().stream().allMatch(read.range().keys())
                 ? ask(
                     neighbours.ownSlot(),
-                    new RepairRequest.Read(read.range().cutAt(theirs.cutAt()), read.buckets()),
+                    new RepairRequest.Read(
+                        read.range().cutAt(theirs.cutAt()), read.buckets(), read.longKey()),
                     ownReply -> onRows(read, repair, theirs, ownReply))
                 : peerFailure(reply));
   }
@@ -277,10 +288,11 @@ public final class RepairSession {
     Predicate<RecordKey> isCovered = read.range().cutAt(theirs.cutAt()).cutAt(ours.cutAt()).keys();
     List<RepairReply.Row> missed =
         reconcile(byKey(ours, isCovered), byKey(theirs, isCovered), repair);
-    pendingRead =
-        ours.cutAt()
-            .or(theirs::cutAt)
-            .map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()));
+    pendingReads.removeFirst();
+    ours.cutAt()
+        .or(theirs::cutAt)
+        .map(last -> new RepairRequest.Read(read.range().startingAfter(last), read.buckets()))
+        .ifPresent(pendingReads::addFirst);
     return store(missed);
   }
 

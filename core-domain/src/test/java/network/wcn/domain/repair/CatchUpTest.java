@@ -45,6 +45,62 @@ class CatchUpTest {
     assertThat(c.gc.status().progress().fetched()).isEqualTo(20_000);
   }
 
+  private static RecordKey longKey(int number) {
+    Bytes name = key(number).key().concat(Bytes.wrap(new byte[1 << 20]));
+    return number % 2 == 0
+        ? new RecordKey.Single(ThreeReplicas.NAMESPACE, name)
+        : new RecordKey.Field(ThreeReplicas.NAMESPACE, key(0).key(), name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, RepairScan.PAGE_RECORDS})
+  void missedWritesAndDeletesOfLongKeysAreFetchedAndEndNoPage(int pageRecords) {
+    List<RecordKey> bounds = new ArrayList<>();
+    for (ThreeReplicas.Member member : network.all) {
+      member.pageRecords = pageRecords;
+      member.replies =
+          reply -> {
+            if (reply instanceof RepairReply.Hashes hashes) {
+              hashes.cutAt().ifPresent(bounds::add);
+            } else if (reply instanceof RepairReply.Rows rows) {
+              rows.cutAt().ifPresent(bounds::add);
+            }
+            return reply;
+          };
+    }
+    network.write(longKey(0), network.value());
+    c.isUp = false;
+    network.write(longKey(0), StoredRecord.tombstone(network.version()));
+    for (int i = 1; i < 6; i++) {
+      network.write(key(i), network.value());
+      network.write(longKey(i), network.value());
+    }
+
+    c.restart();
+    network.settle();
+
+    assertThat(c.catchUp()).isEqualTo(CatchUp.COMPLETE);
+    assertThat(c.records.values()).containsExactlyElementsOf(a.records.values());
+    assertThat(bounds).allMatch(bound -> bound.sizeBytes() < 1 << 20);
+  }
+
+  @Test
+  void aPeerThatCannotCompareLongKeysDoesNotHoldUpGc() {
+    c.replies =
+        reply ->
+            switch (reply) {
+              case RepairReply.Hashes all ->
+                  new RepairReply.Hashes(all.sums(), all.records(), all.heldBytes(), all.cutAt());
+              case RepairReply.Rows _ -> new RepairReply.Rows(List.of(), false);
+              default -> reply;
+            };
+    network.write(longKey(0), StoredRecord.tombstone(network.version()));
+
+    network.passDays(2);
+
+    assertThat(a.records).isEmpty();
+  }
+
   @Test
   void oneMissedWriteAmongThousandsCostsAFewRows() {
     StoredRecord value = network.value();

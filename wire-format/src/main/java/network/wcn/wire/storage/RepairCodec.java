@@ -1,8 +1,11 @@
 package network.wcn.wire.storage;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.StoredRecord;
@@ -90,6 +93,7 @@ public final class RepairCodec {
         case RepairRequest.Read read -> {
           writeRange(out, read.range());
           out.list(read.buckets(), PostcardWriter::u16);
+          Trailer.MAIN.write(out, read.longKey(), PostcardWriter::fixed);
         }
         case RepairRequest.Store store -> out.list(store.rows(), RepairCodec::writeRow);
         case RepairRequest.CheckIn node -> {
@@ -116,7 +120,11 @@ public final class RepairCodec {
       case 0 -> new RepairRequest.GetStatus();
       case 1 -> readBegin(in);
       case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
-      case 3 -> new RepairRequest.Read(readRange(in), in.list(1, PostcardReader::u16));
+      case 3 ->
+          new RepairRequest.Read(
+              readRange(in),
+              in.list(1, PostcardReader::u16),
+              Trailer.MAIN.read(in, body -> body.fixed(Sha256.SIZE_BYTES)));
       case 4 -> new RepairRequest.Store(readRows(in));
       case 5 -> readCheckIn(in);
       case 6 -> new RepairRequest.RepairNow();
@@ -175,6 +183,7 @@ public final class RepairCodec {
           out.u64(hashes.records());
           out.u64(hashes.heldBytes());
           out.option(hashes.cutAt(), ShardPageCodec::writeKey);
+          Trailer.MAIN.write(out, hashes.ofLongKeys(), RepairCodec::writeLongKeys);
         }
         case RepairReply.Rows rows -> {
           out.list(rows.rows(), RepairCodec::writeRow);
@@ -202,7 +211,8 @@ public final class RepairCodec {
               GcStateCodec.readMap(in, PostcardReader::u64),
               in.u64(),
               in.u64(),
-              in.option(ShardPageCodec::readKey));
+              in.option(ShardPageCodec::readKey),
+              Trailer.MAIN.read(in, RepairCodec::readLongKeys));
       case 2 -> new RepairReply.Rows(readRows(in), in.bool());
       case 3 -> new RepairReply.Failed(in.string());
       case 4 -> new RepairReply.Unsupported();
@@ -227,6 +237,23 @@ public final class RepairCodec {
         isCallerLeader,
         trailer.releases(),
         trailer.missed().orElse(MissedShards.NONE));
+  }
+
+  private static void writeLongKeys(PostcardWriter out, Map<Bytes, Long> hashes) {
+    out.list(
+        List.copyOf(hashes.entrySet()),
+        (to, entry) -> {
+          to.fixed(entry.getKey());
+          to.u64(entry.getValue());
+        });
+  }
+
+  private static Map<Bytes, Long> readLongKeys(PostcardReader in) {
+    Map<Bytes, Long> hashes = new TreeMap<>();
+    for (int left = in.count(Sha256.SIZE_BYTES); left > 0; left--) {
+      hashes.put(in.fixed(Sha256.SIZE_BYTES), in.u64());
+    }
+    return hashes;
   }
 
   private static void writeRange(PostcardWriter out, RepairRange range) {

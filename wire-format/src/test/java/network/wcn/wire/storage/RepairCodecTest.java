@@ -48,6 +48,7 @@ class RepairCodecTest {
       new RepairHistory(
           1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 0, 4, 5, false))), 6, 7, 8);
   private static final String HISTORY_HEX = "0101" + "010203040500" + "060708";
+  private static final Bytes DIGEST = Bytes.fromHex("ab".repeat(32));
   private static final RepairProgress PROGRESS = new RepairProgress(300, 2);
   private static final Bytes FILE_OF_FORMAT_1 =
       Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "11f214d30774230b");
@@ -63,6 +64,8 @@ class RepairCodecTest {
             new RepairRequest.Hash(RANGE, 2, 5, 4),
             "03" + RANGE_HEX + "0200ff07",
             new RepairRequest.Read(RANGE, List.of(0, 1_023)),
+            "03" + RANGE_HEX + "00" + "f757434e0120" + DIGEST.toHex(),
+            new RepairRequest.Read(RANGE, List.of(), Optional.of(DIGEST)),
             "0401" + ROW_HEX,
             new RepairRequest.Store(List.of(ROW)),
             "0509010301" + HISTORY_HEX + "ac0202",
@@ -86,6 +89,9 @@ class RepairCodecTest {
             new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
             "fe01010506" + "070801" + KEY_HEX,
             new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),
+            "fe0100070800" + "f757434e0122" + "01" + DIGEST.toHex() + "06",
+            new RepairReply.Hashes(
+                Map.of(), 7, 8, Optional.empty(), Optional.of(Map.of(DIGEST, 6L))),
             "fe0201" + ROW_HEX + "01",
             new RepairReply.Rows(List.of(ROW), true),
             "fe03026e6f",
