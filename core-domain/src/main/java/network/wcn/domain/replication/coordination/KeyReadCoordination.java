@@ -162,11 +162,9 @@ final class KeyReadCoordination extends ParentCoordination {
     // Use the earliest clock of the quorum. An update uses the latest clock of its own quorum, so a
     // record that has expired for this read has expired for later updates too.
     long now =
-        agreeing.values().stream()
-            .mapToLong(
-                each -> ReplicaTime.of(each.metadata.clockUnixMillis(), context.nowUnixSeconds()))
-            .min()
-            .orElseThrow();
+        ReplicaTime.ofRead(
+            agreeing.values().stream().map(each -> each.metadata.clockUnixMillis()).toList(),
+            context.nowUnixSeconds());
     if (agreeing.values().stream().anyMatch(KeyReadCoordination::mayHavePendingUpdate)
         && hasRecentlyExpired(digest, now)) {
       return false;

@@ -1,6 +1,5 @@
 package network.wcn.domain.replication.paxos;
 
-import java.util.Collections;
 import java.util.List;
 import network.wcn.domain.replication.KeyView;
 
@@ -15,6 +14,8 @@ public final class ReplicaTime {
    */
   private static final long MAX_AHEAD_MILLIS = 3_000;
 
+  private static final long MAX_BEHIND_MILLIS = 3_000;
+
   private ReplicaTime() {}
 
   /** Returns the replica's time, or the coordinator's if the replica's is implausible. */
@@ -26,12 +27,30 @@ public final class ReplicaTime {
   }
 
   /**
+   * Returns the time of a read: the earliest clock that is not clearly wrong. TTLs count from it,
+   * so a wrong clock must not round it down to the coordinator's second.
+   */
+  public static long ofRead(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
+    return of(earliestOf(quorumUnixMillis, coordinatorUnixSeconds), coordinatorUnixSeconds);
+  }
+
+  /** Ignores clocks that are far behind the coordinator's, which no delay can explain. */
+  private static long earliestOf(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
+    long coordinatorUnixMillis = coordinatorUnixSeconds * 1_000;
+    return quorumUnixMillis.stream()
+        .filter(clock -> clock > coordinatorUnixMillis - MAX_BEHIND_MILLIS)
+        .min(Long::compare)
+        .orElse(coordinatorUnixMillis);
+  }
+
+  /**
    * Returns the time of an update, which must not overlook an expiry that a read has seen. The
    * coordinator knows only when the update began, and may have retried for seconds since. The
-   * replicas' time is trusted if all clocks of the quorum show such a delay.
+   * replicas' time is trusted if all plausible clocks of the quorum show such a delay.
    */
   public static long ofUpdate(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
-    long passedSeconds = Collections.min(quorumUnixMillis) / 1_000 - coordinatorUnixSeconds;
+    long passedSeconds =
+        earliestOf(quorumUnixMillis, coordinatorUnixSeconds) / 1_000 - coordinatorUnixSeconds;
     boolean isLate = passedSeconds > 0 && passedSeconds <= KeyView.JUST_EXPIRED_SECONDS;
     long second = coordinatorUnixSeconds + (isLate ? passedSeconds : 0);
     return quorumUnixMillis.stream().mapToLong(clock -> of(clock, second)).max().orElseThrow();

@@ -289,6 +289,24 @@ class KeyCoordinationTest {
     assertEquals(Outcome.CONFLICT, outcomeOf(extension));
   }
 
+  @Test
+  void aWrongClockDoesNotHideThatAnUpdateHasTakenSeconds() {
+    assertEquals(
+        Outcome.APPLIED, outcomeOf(update(1, map -> map.field(A).set(A, new Expiration(NOW + 2)))));
+    Operation extension = update(1, map -> map.field(A).expire(LATER));
+    replicas.clocksAheadMillis.putAll(Map.of(0, 4_000, 1, -600_000, 2, 4_000));
+
+    assertEquals(Outcome.CONFLICT, outcomeOf(extension));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {-600_000, 5_000, 600_000})
+  void aWrongClockDoesNotChangeTheTimeFromWhichATtlCounts(int aheadMillis) {
+    replicas.clocksAheadMillis.putAll(Map.of(0, 910, 1, aheadMillis, 2, 900));
+
+    assertEquals(NOW * 1_000 + 900, read(EVERYTHING).nowUnixMillis());
+  }
+
   private void fill(DiskBudget.Level level, Integer... full) {
     List.of(full).forEach(replica -> replicas.diskLevels.put(replica, level));
   }
