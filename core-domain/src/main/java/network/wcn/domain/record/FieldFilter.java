@@ -8,21 +8,24 @@ package network.wcn.domain.record;
  * @param deletedUpTo selects the values up to this version
  * @param extendedToSeconds selects the fields that have no TTL of their own, but are stored with an
  *     expiration before this Unix second; 0 for none
- * @param selectsUnlimited also selects the fields that never expire, for a map that goes back to a
- *     default TTL
+ * @param selectsLater also selects those that expire more than the retry margin after it, for a map
+ *     that goes back to a default TTL
  */
 public record FieldFilter(
     MapHeader header,
     RecordVersion deletedUpTo,
     long extendedToSeconds,
-    boolean selectsUnlimited,
+    boolean selectsLater,
     long nowUnixSeconds) {
   /** As {@code deletedUpTo}, selects every field that any replica may have a value for. */
   public static final RecordVersion ALL_VERSIONS = new RecordVersion(Long.MAX_VALUE - 1);
 
+  /** A retry computes a slightly later expiration, which must not undo the progress so far. */
+  public static final long RETRY_MARGIN_SECONDS = 3_600;
+
   public FieldFilter(
       MapHeader header, RecordVersion deletedUpTo, long extendedToSeconds, long nowUnixSeconds) {
-    this(header, deletedUpTo, extendedToSeconds, /* selectsUnlimited= */ false, nowUnixSeconds);
+    this(header, deletedUpTo, extendedToSeconds, /* selectsLater= */ false, nowUnixSeconds);
   }
 
   /**
@@ -31,18 +34,18 @@ public record FieldFilter(
    * @param lowestValueMicros the lowest version of a value
    * @param earliestSeconds the earliest expiration that is not a field's own TTL; 0 for a copied
    *     TTL
+   * @param latestSeconds the latest such expiration
    */
   public record Summary(
-      long highestMicros, long lowestValueMicros, long earliestSeconds, boolean hasUnlimited) {
-    public static final Summary EMPTY =
-        new Summary(0, Long.MAX_VALUE, Long.MAX_VALUE, /* hasUnlimited= */ false);
+      long highestMicros, long lowestValueMicros, long earliestSeconds, long latestSeconds) {
+    public static final Summary EMPTY = new Summary(0, Long.MAX_VALUE, Long.MAX_VALUE, 0);
 
     public Summary and(Summary other) {
       return new Summary(
           Math.max(highestMicros, other.highestMicros),
           Math.min(lowestValueMicros, other.lowestValueMicros),
           Math.min(earliestSeconds, other.earliestSeconds),
-          hasUnlimited || other.hasUnlimited);
+          Math.max(latestSeconds, other.latestSeconds));
     }
   }
 
@@ -59,7 +62,7 @@ public record FieldFilter(
         field.version().micros(),
         valueMicrosOf(field),
         seconds,
-        seconds == Expiration.NEVER.unixSeconds());
+        seconds == Long.MAX_VALUE ? 0 : seconds);
   }
 
   /**
@@ -97,7 +100,7 @@ public record FieldFilter(
   public boolean selectsAnyOf(Summary fields) {
     return fields.lowestValueMicros <= deletedUpTo.micros()
         || fields.earliestSeconds < extendedToSeconds
-        || (selectsUnlimited && fields.hasUnlimited);
+        || (selectsLater && fields.latestSeconds > extendedToSeconds + RETRY_MARGIN_SECONDS);
   }
 
   /** Returns whether this is for a delete of the map, which needs the versions of all fields. */

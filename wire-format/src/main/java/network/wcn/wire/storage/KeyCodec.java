@@ -210,7 +210,7 @@ final class KeyCodec {
     out.bytes(filter.header().encode());
     out.u64(filter.deletedUpTo().micros());
     out.u64(filter.extendedToSeconds());
-    out.bool(filter.selectsUnlimited());
+    out.bool(filter.selectsLater());
     out.u64(filter.nowUnixSeconds());
     out.option(scan.after(), PostcardWriter::bytes);
   }

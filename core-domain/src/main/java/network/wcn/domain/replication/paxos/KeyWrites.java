@@ -14,6 +14,7 @@ import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
@@ -40,9 +41,6 @@ final class KeyWrites {
    * those are half a second off, so a later plain write wins.
    */
   private static final long CANCELLING_LAG_MICROS = 1_000_000;
-
-  /** A retry computes a slightly later expiration, which must not undo the progress so far. */
-  private static final long RETRY_MARGIN_SECONDS = 3_600;
 
   private final MapKey key;
   private final KeyView view;
@@ -186,7 +184,9 @@ final class KeyWrites {
 
   private static Expiration withMargin(Expiration expiration) {
     return Expiration.ofDefault(
-        Math.min(expiration.unixSeconds() + RETRY_MARGIN_SECONDS, Expiration.NEVER.unixSeconds()));
+        Math.min(
+            expiration.unixSeconds() + FieldFilter.RETRY_MARGIN_SECONDS,
+            Expiration.NEVER.unixSeconds()));
   }
 
   private MapHeader withExpiration(Expiration expiration) {

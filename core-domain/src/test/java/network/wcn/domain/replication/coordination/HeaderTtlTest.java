@@ -23,6 +23,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test runs on a small map, and on one that is too large for a single update. */
@@ -443,6 +444,21 @@ class HeaderTtlTest {
     replicas.now += DAY + 60;
 
     assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {DAY, 30 * DAY})
+  void goingBackToTheDefaultTtlLeavesNoPartOfASetBehind(long firstDefaultSeconds) {
+    Expiration byDefault = Expiration.ofDefault(replicas.now + firstDefaultSeconds);
+    hash.update(map -> map.addMember(Bytes.utf8("a"), byDefault));
+    hash.fill(size, byDefault);
+    hash.update(map -> map.expire(hash.in(9 * DAY)));
+
+    hash.update(map -> map.expire(Expiration.ofDefault(replicas.now + DAY)));
+    replicas.now += 2 * DAY;
+
+    assertThat(hash.<Boolean>read(MapDraft::isSet)).isFalse();
+    assertThat(hash.hcard()).isZero();
   }
 
   @Test
