@@ -19,6 +19,7 @@ import network.wcn.port.cluster.ChainException;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.wire.onchain.PrivateSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Backs up a running network.
@@ -70,7 +71,9 @@ public record NetworkBackup(
       reader.read(writer::add, progress::reach);
     }
     // The header must describe the records: a restored network has the header's settings.
-    if (!ViewBackup.markOf(views.get()).equals(ViewBackup.markOf(view))) {
+    if (!ReleaseSettings.in(views.get().settings())
+        .finalized()
+        .equals(ReleaseSettings.in(view.settings()).finalized())) {
       throw new IOException("a release was finalized during the backup; repeat it");
     }
     writer.finish();

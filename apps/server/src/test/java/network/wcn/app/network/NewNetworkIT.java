@@ -1,6 +1,7 @@
 package network.wcn.app.network;
 
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,17 +14,30 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import network.wcn.app.backup.FolderStore;
+import network.wcn.app.backup.NetworkBackup;
+import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.client.WcnClient;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.harness.Extended;
+import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.process.TestPorts;
+import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -141,5 +155,30 @@ class NewNetworkIT {
         machines.network("remove 127.0.0.1").err().contains("a network needs three machines"));
     assertTrue(
         machines.network("replace 127.0.0.1 --with 127.0.0.9").err().contains("is still running"));
+  }
+
+  @Test
+  void aBackupFailsIfAReleaseWithoutAMarkIsFinalizedMeanwhile(@TempDir Path backups) {
+    NetworkDirectory owner = new NetworkDirectory(directory);
+    try (RunningNetwork network = RunningNetwork.connect(owner, owner.read(), _ -> {});
+        RpcTransport transport = network.openAsNode()) {
+      ContractView view = network.view();
+      AtomicReference<NetworkReleases> releases = new AtomicReference<>(NetworkReleases.NONE);
+      NetworkReleases later = NetworkReleases.NONE.finalizing(new Release(0, 7, 0));
+      NetworkBackup backup =
+          new NetworkBackup(
+              transport,
+              new NodeAddresses(Optional.empty()),
+              new OnChainData(network.plan().clusterKey()),
+              network.plan().address(),
+              () ->
+                  view.withSettings(
+                      ReleaseSettings.appliedTo(view.settings(), releases.getAndSet(later))),
+              network.plan().owner().cipher());
+
+      assertThatThrownBy(
+              () -> backup.writeTo(new FolderStore(backups), "all.wcn", new WorkProgress()))
+          .hasMessageContaining("finalized during the backup");
+    }
   }
 }
