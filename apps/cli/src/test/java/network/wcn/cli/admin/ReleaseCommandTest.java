@@ -1,11 +1,14 @@
 package network.wcn.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
+import java.util.Set;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.cli.ContractFixture;
+import network.wcn.cli.probe.SkippedOperators;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.release.NetworkReleases;
@@ -118,5 +121,16 @@ class ReleaseCommandTest {
     sixth.upgradeTo(CURRENT);
 
     assertRefused("admin release finalize --force --yes", "hold a majority of some shards");
+  }
+
+  @Test
+  void noMajorityOfAMigrationsTargetIsSkipped() {
+    Set<Integer> skipped = Set.of(0, 1, 5);
+    SkippedOperators.requireMinority(network.view(), skipped);
+
+    assertDone("admin migration start --add 5 --yes");
+
+    assertThatThrownBy(() -> SkippedOperators.requireMinority(network.view(), skipped))
+        .hasMessageContaining("hold a majority of some shards");
   }
 }
