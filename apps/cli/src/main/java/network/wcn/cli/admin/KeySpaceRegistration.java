@@ -41,7 +41,7 @@ import network.wcn.wire.onchain.SettingsCodec;
  * interruption.
  *
  * @param view reads the parent's current view
- * @param editor stores a change of the parent's registry, and returns once it can be read
+ * @param editor stores a change of the parent's registry, which {@code view} may show only later
  */
 public record KeySpaceRegistration(
     Supplier<ContractView> view, Consumer<UnaryOperator<KeySpaceRegistry>> editor, Output output) {
@@ -94,7 +94,7 @@ public record KeySpaceRegistration(
           records.maxTtl());
       if (isNew) {
         // The owner deletes records after this check, so everything else that can fail comes first.
-        int _ = awaitNodes(parentKey);
+        int _ = awaitNodes(view.get(), parentKey);
         requireEmpty(records);
         stopWrites(name, namespace, parentKey);
         requireEmpty(records);
@@ -193,7 +193,12 @@ public record KeySpaceRegistration(
 
   private void stopWrites(String name, Namespace namespace, ClusterKey parentKey) {
     editor.accept(old -> old.withPending(name, namespace));
-    int silentCount = awaitNodes(parentKey);
+    ContractView pending = view.get();
+    if (KeySpaceSettings.in(pending.settings()).find(namespace).isEmpty()) {
+      throw new CommandException(
+          "the provider does not show the pending registration yet. The namespace's writes stay stopped until you repeat this command");
+    }
+    int silentCount = awaitNodes(pending, parentKey);
     if (silentCount > 0) {
       output.warn(
           "%d of %d nodes did not reply, and are assumed to be down"
@@ -210,8 +215,7 @@ public record KeySpaceRegistration(
    * Waits until the parent's nodes have the current view, and returns how many do not reply. Those
    * must be too few for a quorum, because only replicas with the view refuse writes.
    */
-  private int awaitNodes(ClusterKey parentKey) {
-    ContractView current = view.get();
+  private int awaitNodes(ContractView current, ClusterKey parentKey) {
     List<NodeEndpoint> nodes = KnownView.nodesOf(current, parentKey);
     List<NodeEndpoint> silent =
         output.during(

@@ -7,17 +7,24 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import network.wcn.app.base.command.Output;
+import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceRegistration;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.GatewayLeftovers;
+import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** Registers a network of three real machines as a key space of another. */
 @Extended
@@ -48,6 +55,8 @@ class KeySpaceIT {
         records.del("old");
         Bytes note = GatewayLeftovers.PREFIX.concat(Bytes.utf8("old"));
         records.set(GatewayLeftovers.PREFIX.concat(note), Bytes.utf8("copied"), TTL);
+
+        assertNoAddressWhileProvidersLag(net, config, europe);
 
         parent.stop(3);
         keySpace.stop(1);
@@ -88,5 +97,24 @@ class KeySpaceIT {
               assertThatThrownBy(() -> client.records().get("cart"))
                   .hasMessageContaining("is in a registered key space"));
     }
+  }
+
+  /** The chain accepts each change, but neither the command nor the nodes see it yet. */
+  private static void assertNoAddressWhileProvidersLag(Path net, ClientConfig client, Path child) {
+    NetworkDirectory owner = new NetworkDirectory(net);
+    ClientConfig target = ClientConfig.read(child.resolve("client.json"));
+    AtomicReference<KeySpaceRegistry> chain = new AtomicReference<>(KeySpaceRegistry.EMPTY);
+    Output output = new Output();
+    CommandLine _ = new CommandLine(output.command());
+    try (RunningNetwork parent = RunningNetwork.connect(owner, owner.read(), _ -> {})) {
+      KeySpaceRegistration registration =
+          new KeySpaceRegistration(parent::view, chain::updateAndGet, output);
+
+      assertThatThrownBy(() ->
+              registration.add(
+                  "eu", client, target.nodes(), target.clusterKey().orElseThrow(), () -> {}))
+          .hasMessageContaining("repeat this command");
+    }
+    assertThat(chain.get().entries()).singleElement().matches(KeySpaceRegistry.Entry::isPending);
   }
 }
