@@ -56,6 +56,17 @@ public record ReleaseFence(Optional<Release> finalized) {
   }
 
   /**
+   * Returns why a database may not be switched, exported or imported. The reference misreads the
+   * records of a finalized network, and such a copy lacks the tombstones that its maps rely on.
+   */
+  public Optional<String> refusalOfSwitch() {
+    return finalized.map(release ->
+        "the network has finalized release "
+            + release
+            + ", so a database can only be replaced by an empty one of wcn-java, which is then rebuilt");
+  }
+
+  /**
    * Returns whether every quorum includes an operator that is not {@code unchecked}. Otherwise the
    * unchecked operators could serve some shards among themselves, with nobody to refuse them.
    */

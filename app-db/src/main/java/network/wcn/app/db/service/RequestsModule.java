@@ -161,7 +161,8 @@ final class RequestsModule {
       RestorableStore store,
       GroupCommitter committer,
       SignatureGuard signatures,
-      CompletenessTracker completeness) {
+      CompletenessTracker completeness,
+      FinalizedFile finalized) {
     return new BulkTransfers(
         store,
         committer,
@@ -169,7 +170,8 @@ final class RequestsModule {
         store.missing()::missingShards,
         completeness::report,
         completeness,
-        completeness);
+        completeness,
+        finalized::ofNetwork);
   }
 
   @Provides

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.switching.SwitchState;
@@ -182,18 +183,16 @@ public final class LiveSwitch implements AutoCloseable {
     return new CopyException(CopyException.Kind.WRONG_STEP, why);
   }
 
-  /** The reference would drop or misread the records that a finalized network writes. */
-  private void requireReferenceAllowed() {
-    Optional<Release> finalized = finalizedByNetwork.get();
-    if (finalized.isPresent()) {
-      throw new CopyException(
-          CopyException.Kind.REFUSED,
-          "the network has finalized release %s, so the reference cannot serve in it. Nothing was changed"
-              .formatted(finalized.get()));
+  /** Refuses a copy if the whole network has {@code finalized} a release. */
+  public static void requireAllowed(Optional<Release> finalized) {
+    Optional<String> refusal = new ReleaseFence(finalized).refusalOfSwitch();
+    if (refusal.isPresent()) {
+      throw new CopyException(CopyException.Kind.REFUSED, refusal.get());
     }
   }
 
   private void prepare(Direction direction, String address) {
+    requireAllowed(finalizedByNetwork.get());
     Session before = session;
     SwitchState prepared = new SwitchState(direction, Phase.PREPARED);
     Optional<SwitchState> underWay =
@@ -202,7 +201,6 @@ public final class LiveSwitch implements AutoCloseable {
       throw wrongStep("another switch is under way; see \"wcn db switch status\"");
     }
     if (direction == Direction.TO_REFERENCE) {
-      requireReferenceAllowed();
       local.requireComplete();
     } else if (underWay.isEmpty() && (local.checkpoint().isPresent() || local.hasClientRecords())) {
       throw DatabaseCopy.wrongTarget(local, "is not empty");
@@ -248,11 +246,11 @@ public final class LiveSwitch implements AutoCloseable {
     if (prepared.phase() != Phase.PREPARED) {
       return;
     }
+    requireAllowed(finalizedByNetwork.get());
     copyEnded.join();
     if (prepared.file().isImport()) {
       local.clear();
     } else {
-      requireReferenceAllowed();
       local.requireComplete();
       requireEmpty(prepared.reference());
     }
@@ -329,6 +327,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (!copying.equals(session)) {
       throw new CancellationException("the copy was cancelled");
     }
+    requireAllowed(finalizedByNetwork.get());
     // Verification can miss data lost during the copy (a lost deletion, or a loss in
     // shards that were already compared), so abort on any loss.
     if (copying.file().isImport() && copying.file().missingSince() != local.missingSince()) {

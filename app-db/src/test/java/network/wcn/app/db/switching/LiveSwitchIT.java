@@ -50,6 +50,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The phases of a switch when something goes wrong, with RocksDB and QUIC. */
 @Timeout(120)
@@ -62,7 +64,7 @@ class LiveSwitchIT {
   @TempDir private Path directory;
   private RestorableStore store;
   private LiveSwitch live;
-  private Optional<Release> finalized = Optional.empty();
+  private volatile Optional<Release> finalized = Optional.empty();
   private volatile ReferenceOrigin origin = ReferenceOrigin.NONE;
 
   @BeforeEach
@@ -314,5 +316,19 @@ class LiveSwitchIT {
 
     assertThatThrownBy(ask(Action.TO)::orThrow).hasMessageContaining("has finalized release");
     assertThat(live.isUnderWay()).isFalse();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FROM", "TO"})
+  void finalizingEndsARunningCopy(Action direction) {
+    store.missing().release();
+    copyHalf(direction);
+
+    finalized = Optional.of(ReleaseFence.OWN);
+    mayGoOn.complete(null);
+
+    SwitchStatus end = awaitEnd();
+    assertThatThrownBy(end::orThrow).hasMessageContaining("has finalized release");
+    assertTrue(end.has(Phase.PREPARED));
   }
 }

@@ -4,6 +4,8 @@ import static network.wcn.app.db.switching.Mailboxes.fill;
 import static network.wcn.app.db.switching.Mailboxes.key;
 import static network.wcn.app.db.switching.Mailboxes.live;
 import static network.wcn.app.db.switching.Mailboxes.version;
+import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,11 +31,16 @@ import network.wcn.app.db.Main;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.ReleaseFence;
+import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -47,6 +54,7 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.storage.RepairCodec;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +118,13 @@ class SwitchingCommandsIT {
             directory.resolve("data").toString()));
   }
 
+  private DatabaseAddress addressOf(DatabaseProcess server) throws Exception {
+    server.awaitPorts();
+    return new DatabaseAddress(
+        identity.peerId(),
+        new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port("secondary")));
+  }
+
   private String refusalOfServer() throws Exception {
     try (DatabaseProcess server = startServer()) {
       assertEquals(ExitStatus.FAILED, server.process().awaitExit());
@@ -135,11 +150,7 @@ class SwitchingCommandsIT {
 
     try (DatabaseProcess server = startServer();
         ReferenceStandIn back = new ReferenceStandIn()) {
-      server.awaitPorts();
-      DatabaseAddress ours =
-          new DatabaseAddress(
-              identity.peerId(),
-              new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port("secondary")));
+      DatabaseAddress ours = addressOf(server);
       // Without metadata: that "nothing" may hide a deletion from before the import.
       assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), readDeleted(ours));
 
@@ -179,14 +190,19 @@ class SwitchingCommandsIT {
         StorageCodec.encodeRequest(
             new StorageRequest(
                 new Operation.Get(key(0)), OptionalLong.empty(), Optional.of(wantsVersions)));
+    return StorageCodec.decodeResponse(
+        StorageMethod.GET, call(database, StorageMethod.GET, request));
+  }
+
+  private static Bytes call(DatabaseAddress database, RpcMethod method, Bytes request)
+      throws Exception {
     LinkSettings settings =
         new LinkSettings(PATIENCE, Duration.ofMillis(200), 1, PATIENCE, Priority.HIGH);
     Deadline deadline = Deadline.after(Ticker.system(), PATIENCE);
     try (RpcTransport transport = CommandTransport.open(SecretKey.random());
         RpcLink link = transport.dial(database.target(), settings)) {
       assertTrue(link.awaitOpen(deadline));
-      return StorageCodec.decodeResponse(
-          StorageMethod.GET, link.callAndWait(StorageMethod.GET, request, deadline));
+      return link.callAndWait(method, request, deadline);
     }
   }
 
@@ -223,5 +239,53 @@ class SwitchingCommandsIT {
 
     assertEquals(ExitStatus.WRONG_USAGE, run("import", from, "--dir=" + data()));
     assertTrue(err.toString().contains(cause), err::toString);
+  }
+
+  /** Checks in as a node of a finalized network does. */
+  private void finalizeNetwork(DatabaseAddress database) throws Exception {
+    ServerReleases releases = new ServerReleases(ReleaseFence.OWN, Optional.of(ReleaseFence.OWN));
+    RepairRequest checkIn =
+        new RepairRequest.CheckIn(1, true, 0, Optional.empty(), RepairProgress.NONE)
+            .withReleases(releases);
+    Bytes _ = call(database, StorageMethod.REPAIR_DATABASE, RepairCodec.encodeRequest(checkIn));
+    await().until(() -> Files.exists(data().resolve("FINALIZED")));
+  }
+
+  private void assertRefusedAsFinalized(String... words) {
+    err.getBuffer().setLength(0);
+    assertEquals(ExitStatus.FAILED, run(words), out::toString);
+    assertThat(err.toString()).contains("the network has finalized release");
+  }
+
+  @Test
+  void aDatabaseLearnsOfFinalizingDuringASwitch() throws Exception {
+    String dir = "--dir=" + data();
+    assertEquals(ExitStatus.DONE, run("release", "--create", dir));
+    try (DatabaseProcess server = startServer()) {
+      DatabaseAddress ours = addressOf(server);
+      assertEquals(ExitStatus.DONE, run("switch", "to", reference.address().toString(), dir));
+
+      finalizeNetwork(ours);
+
+      assertRefusedAsFinalized("switch", "copy", dir);
+      assertEquals(ExitStatus.DONE, run("switch", "cancel", dir));
+    }
+  }
+
+  @Test
+  void aDatabaseOfAFinalizedNetworkIsNotCopied() throws Exception {
+    String to = "--to=" + reference.address();
+    assertEquals(ExitStatus.DONE, run("release", "--create", "--dir=" + data()));
+    try (DatabaseProcess server = startServer()) {
+      DatabaseAddress ours = addressOf(server);
+      assertEquals(ExitStatus.DONE, run("export", "--from=" + ours, to));
+
+      finalizeNetwork(ours);
+
+      assertRefusedAsFinalized("export", "--from=" + ours, to, "--final");
+      assertRefusedAsFinalized("import", "--from=" + ours, "--dir=" + directory.resolve("copy"));
+      assertEquals(0, server.process().terminate());
+    }
+    assertRefusedAsFinalized("export", "--dir=" + data(), to, "--final");
   }
 }

@@ -24,6 +24,7 @@ import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.Heartbeat;
 import network.wcn.domain.instance.HeartbeatRequest;
 import network.wcn.domain.instance.HeartbeatResponse;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
@@ -192,7 +193,9 @@ final class Peer implements RpcService, AutoCloseable {
     try (RpcLink link = transport.dial(bulkPort, ClusterLinks.BULK)) {
       while (keepRunning.getAsBoolean() && link.awaitOpen(newDeadline())) {
         try (FrameStream frames = link.open(StorageMethod.READ_DATA, newDeadline())) {
-          frames.send(DataTransferCodec.encodeRequest(new ReadDataRequest(0, -1, keyspaceVersion)));
+          frames.send(
+              DataTransferCodec.encodeRequest(
+                  new ReadDataRequest(0, -1, keyspaceVersion, Optional.of(ShardSet.ALL))));
           frames.finish();
           while (frames.receive().isPresent()) {
             // Discard the records: only the real machine's work is measured.

@@ -108,7 +108,7 @@ final class RunningServers implements ReferenceServers, AutoCloseable {
     try (FrameStream stream = databases.get(database).open(StorageMethod.READ_DATA, deadline())) {
       stream.send(
           DataTransferCodec.encodeRequest(
-              new ReadDataRequest(shard.firstPosition(), shard.lastPosition(), 0)));
+              new ReadDataRequest(shard.firstPosition(), shard.lastPosition(), 1)));
       stream.finish();
       Optional<Bytes> found = Optional.empty();
       while (true) {

@@ -109,8 +109,15 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   public void serve(InboundCall call) {
     if (!call.method().equals(StorageMethod.REPAIR_DATABASE)) {
       storage.serve(call);
-    } else if (!isSwitching.getAsBoolean()) {
-      serve(call, RepairCodec.decodeRequest(call.request()));
+      return;
+    }
+    RepairRequest request = RepairCodec.decodeRequest(call.request());
+    if (request instanceof RepairRequest.CheckIn node) {
+      // Also during a switch, which finalizing has to stop.
+      followFinalized(node);
+    }
+    if (!isSwitching.getAsBoolean()) {
+      serve(call, request);
     } else {
       gc.onShardsCopied();
       answer(call, new RepairReply.Unsupported());
@@ -134,12 +141,15 @@ public final class RepairRequests implements RpcService, AutoCloseable {
     }
   }
 
-  private void checkIn(InboundCall call, RepairRequest.CheckIn node) {
+  private void followFinalized(RepairRequest.CheckIn node) {
     node.releases()
         .flatMap(ServerReleases::finalized)
         .filter(finalized::isNewToNetwork)
         .ifPresent(
             release -> threads.execute(FatalErrors.reporting(() -> adoptFinalized(release))));
+  }
+
+  private void checkIn(InboundCall call, RepairRequest.CheckIn node) {
     // A node that reports no release runs 0.6.0. It does not know that shards copied from the
     // reference lack tombstones, so its repairs would restore deleted values.
     boolean isUnsafe = node.releases().isEmpty() && gc.hasReferenceOrigin();

@@ -22,6 +22,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.rpc.FrameStream;
@@ -81,12 +82,13 @@ public final class BulkTransfers {
       Supplier<MissingShards> missing,
       UnaryOperator<MissingShards> mergeMissingShards,
       RebuildListener listener,
-      ShardDrops drops) {
+      ShardDrops drops,
+      Supplier<Optional<Release>> finalizedByNetwork) {
     this.drops = drops;
     this.store = store;
     this.missing = missing;
     this.mergeMissingShards = mergeMissingShards;
-    this.exports = new DataExport(store, missing, drops, largeTransfers);
+    this.exports = new DataExport(store, missing, drops, finalizedByNetwork, largeTransfers);
     this.imports = new DataImport(committer, signatures, listener);
   }
 

@@ -12,6 +12,8 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.ExportedRecord;
@@ -50,13 +52,16 @@ final class DataExport {
   private final RecordStore store;
   private final Supplier<MissingShards> missing;
   private final ShardDrops drops;
+  private final Supplier<Optional<Release>> finalizedByNetwork;
   private final LargeTransfers largeExports;
 
   DataExport(
       RecordStore store,
       Supplier<MissingShards> missing,
       ShardDrops drops,
+      Supplier<Optional<Release>> finalizedByNetwork,
       LargeTransfers largeExports) {
+    this.finalizedByNetwork = finalizedByNetwork;
     this.largeExports = largeExports;
     this.drops = drops;
     this.store = store;
@@ -74,9 +79,9 @@ final class DataExport {
     } catch (MalformedMessageException _) {
       return;
     }
-    if (!request.allowsIncomplete() && lacksAnyOf(request)) {
-      // Otherwise the caller would take an incomplete copy for a complete one.
-      send(frames, new ReadDataMessage.Refused(Refusal.refilling()));
+    Optional<Refusal> refusal = refusalOf(request);
+    if (refusal.isPresent()) {
+      send(frames, new ReadDataMessage.Refused(refusal.get()));
       frames.finish();
       return;
     }
@@ -88,9 +93,9 @@ final class DataExport {
       // Check again, because shards may have been dropped during the export.
       send(
           frames,
-          !request.allowsIncomplete() && lacksAnyOf(request)
-              ? new ReadDataMessage.Failed(Refusal.refilling())
-              : new ReadDataMessage.Item(new DataItem.Done(sender.sentCount)));
+          refusalOf(request)
+              .<ReadDataMessage>map(ReadDataMessage.Failed::new)
+              .orElseGet(() -> new ReadDataMessage.Item(new DataItem.Done(sender.sentCount))));
     } catch (StoreException fault) {
       log.atError().addKeyValue("kind", fault.kind()).setCause(fault).log("An export failed");
       send(frames, new ReadDataMessage.Failed(StoreRefusals.of(fault)));
@@ -99,15 +104,22 @@ final class DataExport {
   }
 
   /**
-   * Returns whether a requested shard is missing, or was dropped. Dropped shards count only in
-   * requests from nodes, which have a shard set or a keyspace version. A request from {@code wcn db
-   * import} has neither, and gets whatever is stored.
+   * Returns why the caller would not get a complete copy. Requests from nodes have a shard set or a
+   * keyspace version. Those from {@code wcn db export} and {@code import} have neither, and ignore
+   * dropped shards.
    */
-  private boolean lacksAnyOf(ReadDataRequest request) {
+  private Optional<Refusal> refusalOf(ReadDataRequest request) {
     ShardSet shards = request.shards();
     boolean isFromNode = request.among().isPresent() || request.keyspaceVersion() != 0;
-    return missing.get().includesAnyOf(shards)
-        || (isFromNode && !drops.movedAway().and(shards).isEmpty());
+    boolean lacksShards =
+        missing.get().includesAnyOf(shards)
+            || (isFromNode && !drops.movedAway().and(shards).isEmpty());
+    if (lacksShards && !request.allowsIncomplete()) {
+      return Optional.of(Refusal.refilling());
+    }
+    return isFromNode
+        ? Optional.empty()
+        : new ReleaseFence(finalizedByNetwork.get()).refusalOfSwitch().map(Refusal::unauthorized);
   }
 
   private void sendRecords(Sender sender, ReadDataRequest request) {

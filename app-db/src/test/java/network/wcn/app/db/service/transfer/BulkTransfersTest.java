@@ -157,7 +157,8 @@ class BulkTransfersTest extends TransferFixture {
       throws InterruptedException {
     AtomicReference<MissingShards> missing = new AtomicReference<>(MissingShards.NONE);
     LargeTransfers large = new LargeTransfers(1);
-    DataExport export = new DataExport(source, missing::get, ShardDrops.NONE, large);
+    DataExport export =
+        new DataExport(source, missing::get, ShardDrops.NONE, Optional::empty, large);
     QueuedFrames stream = new QueuedFrames(List.of(DataTransferCodec.encodeRequest(request)));
     Thread thread = new Thread(() -> export.serve(stream));
     try (LargeTransfers.Permit other = large.newPermit()) {
@@ -313,7 +314,8 @@ class BulkTransfersTest extends TransferFixture {
             () -> MissingShards.NONE,
             told -> told,
             RebuildListener.NONE,
-            ShardDrops.NONE);
+            ShardDrops.NONE,
+            Optional::empty);
     List<Bytes> requests = new ArrayList<>();
     for (ShardId shard : List.of(ShardId.of(FIELD.key()), new ShardId(0))) {
       requests.add(

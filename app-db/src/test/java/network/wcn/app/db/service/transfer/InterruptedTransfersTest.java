@@ -231,7 +231,8 @@ class InterruptedTransfersTest extends TransferFixture {
             () -> MissingShards.NONE,
             told -> told,
             RebuildListener.NONE,
-            ShardDrops.NONE);
+            ShardDrops.NONE,
+            Optional::empty);
     BlockingQueue<Thread> removals = new LinkedBlockingQueue<>();
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {

@@ -61,7 +61,8 @@ class LargeTransfersTest {
           () -> MissingShards.NONE,
           told -> told,
           RebuildListener.NONE,
-          ShardDrops.NONE);
+          ShardDrops.NONE,
+          Optional::empty);
 
   @AfterEach
   void close() {

@@ -1,5 +1,6 @@
 package network.wcn.app.db.service.transfer;
 
+import java.util.Optional;
 import network.wcn.app.db.service.Samples;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
@@ -37,7 +38,8 @@ abstract class TransferFixture {
           () -> MissingShards.NONE,
           told -> told,
           RebuildListener.NONE,
-          ShardDrops.NONE);
+          ShardDrops.NONE,
+          Optional::empty);
 
   @AfterEach
   final void close() {
