@@ -41,10 +41,7 @@ public final class AtomicCallers {
         OperationKind.SET, duration, () -> _ -> tryLock(newKey("lock-")), "a new lock was held");
   }
 
-  /**
-   * Overwrites fields, as {@code HSET} does. The field changes each time, so that the client cannot
-   * guess its state.
-   */
+  /** Overwrites fields, as {@code HSET} does in a hash that its gateway has written last. */
   public LoadStatistics setFields(Duration duration) throws InterruptedException {
     Supplier<IntPredicate> newCaller =
         () -> {
