@@ -30,6 +30,9 @@ public final class DatabaseGc {
   /** How long a check-in is valid. Nodes check in every second. */
   public static final long LEASE_SECONDS = 10;
 
+  /** An outage this long may have cost the records of a {@link ReferenceOrigin} their vote. */
+  private static final long LONG_OUTAGE_SECONDS = RepairHistory.PERIOD_SECONDS / 2;
+
   private GcState state;
   private long generation;
   private Health health = Health.INCOMPLETE;
@@ -43,6 +46,11 @@ public final class DatabaseGc {
 
   /** The uptime at which the latest check-in of a connected node expires. */
   private long connectedUntilSeconds = Long.MIN_VALUE;
+
+  /** The Unix time at which repairs were last possible; at first, the end of the previous run. */
+  private long lastConnectedSeconds;
+
+  private boolean hasNewConnectedCheckIn;
 
   private final MissedShardLog missed = new MissedShardLog(0);
 
@@ -70,6 +78,7 @@ public final class DatabaseGc {
   public DatabaseGc(GcState saved, long generation) {
     this.state = saved;
     this.generation = generation;
+    this.lastConnectedSeconds = saved.clock().unixSeconds() + saved.clock().jumpSeconds();
   }
 
   public GcState state() {
@@ -139,18 +148,25 @@ public final class DatabaseGc {
 
   /**
    * Returns {@code origin} with a full day left if no node runs repairs, as behind nodes of the
-   * reference. Otherwise a stale value among the copied records would miss its vote, and the first
-   * repair would spread it.
+   * reference, or if a long outage has interrupted its day. Otherwise a stale value among the
+   * copied records would miss its vote, and the next repair would spread it. Call this after each
+   * tick.
    *
-   * <p>An origin that has expired, as during a downtime, is renewed only once it is clear that the
-   * nodes are not merely starting.
+   * <p>An origin that had expired before is renewed only once it is clear that the nodes are not
+   * merely starting.
    */
   public ReferenceOrigin renewed(ReferenceOrigin origin, long wallSeconds) {
+    boolean isInterrupted =
+        Math.min(wallSeconds, origin.untilSeconds()) - lastConnectedSeconds >= LONG_OUTAGE_SECONDS;
+    if (hasNewConnectedCheckIn) {
+      hasNewConnectedCheckIn = false;
+      lastConnectedSeconds = wallSeconds;
+    }
     boolean lacksRepairs =
         origin.isRecent(wallSeconds)
             ? state.history().isEmpty()
             : LegacyGc.appliesToOwnNodes(secondsWithoutCheckIn);
-    return lacksRepairs
+    return lacksRepairs || isInterrupted
         ? origin.with(ReferenceOrigin.of(origin.shards(), wallSeconds), wallSeconds)
         : origin;
   }
@@ -168,6 +184,7 @@ public final class DatabaseGc {
   public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
     secondsWithoutCheckIn = 0;
     hasRepairingNodes = true;
+    hasNewConnectedCheckIn |= node.isConnected();
     node.missed().ifPresent(update -> missed.addAll(update.reported()));
     // No connected node has checked in lately, so the database may have missed writes.
     if (uptimeSeconds > connectedUntilSeconds) {

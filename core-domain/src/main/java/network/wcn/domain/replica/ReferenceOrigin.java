@@ -12,7 +12,7 @@ import network.wcn.domain.record.Retention;
  * record, the value on a replica that missed the delete would win. So for these shards the database
  * replies in the reference's format, in which "not found" may hide a delete. That ends after a day,
  * when every other database may have purged these tombstones too. The day begins only when a node
- * runs repairs ({@code DatabaseGc.renewed}).
+ * runs repairs, and again after a long outage ({@code DatabaseGc.renewed}).
  *
  * <p>The rule is the same for a switch, an import, a migration and a rebuild. A restored database
  * is rebuilt, and so takes its origin from its sources.

@@ -89,6 +89,49 @@ class DisputedRecordsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void aStaleValueDoesNotSpreadAfterAnOutageOnItsFirstDay(boolean isRestarted) {
+    RecordKey key = ThreeReplicas.key(1);
+    replicas.write(key, replicas.value());
+    ThreeReplicas.Member c = replicas.c;
+    c.records.put(key, new StoredRecord(replicas.value().header(), Bytes.utf8("stale")));
+    c.origin = ReferenceOrigin.of(ShardSet.ALL, replicas.now);
+    c.gc.noteOrigin(c.origin, replicas.now);
+    replicas.settle();
+
+    c.isUp = false;
+    replicas.write(key, StoredRecord.bareExpiration(Expiration.NEVER, replicas.version()));
+    StoredRecord renewed = replicas.a.records.get(key);
+    replicas.passDays(2);
+    if (isRestarted) {
+      c.restart();
+    }
+    c.isUp = true;
+    c.gc.noteOrigin(c.gc.renewed(c.origin, replicas.now), replicas.now);
+    replicas.settle();
+
+    assertThat(replicas.a.records).containsEntry(key, renewed);
+    assertThat(replicas.b.records).containsEntry(key, renewed);
+  }
+
+  @Test
+  void anOriginEndsForGoodAfterADayOfRepairs() {
+    ThreeReplicas.Member c = replicas.c;
+    c.origin = ReferenceOrigin.of(ShardSet.ALL, replicas.now);
+    for (int hour = 0; hour < 25; hour++) {
+      replicas.settle();
+      replicas.now += 3_600;
+    }
+    assertThat(c.origin.isRecent(replicas.now)).isFalse();
+
+    replicas.passDays(2);
+    c.restart();
+    replicas.settle();
+
+    assertThat(c.origin.isRecent(replicas.now)).isFalse();
+  }
+
+  @ParameterizedTest
   @CsvSource({"0", "2"})
   void aStaleValueDoesNotSpreadAfterDaysBehindNodesOfTheReference(int daysStopped) {
     RecordKey key = ThreeReplicas.key(1);

@@ -147,6 +147,7 @@ class SwitchingCommandsIT {
     assertEquals(ExitStatus.DONE, run("import", from, "--dir=" + data(), "--final", "--json"));
     assertTrue(json().path("complete").asBoolean());
     assertEquals(99, json().path("records").asInt());
+    assertTrue(Files.exists(data().resolve("ORIGIN")), "a server may start days later");
 
     try (DatabaseProcess server = startServer();
         ReferenceStandIn back = new ReferenceStandIn()) {
