@@ -82,7 +82,10 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     return isOfClient
         && !key.namespace().isVerified()
         && !merged.header().expiration().isPast(nowUnixSeconds)
-        && own.map(record -> ReferenceRecords.areDisputed(record, merged, hasOrigin))
+        && own.map(record ->
+                ReferenceRecords.areDisputed(record, merged, hasOrigin)
+                    || ReferenceRecords.mayBeExpiredCopyOf(
+                        merged.header(), record.header(), nowUnixSeconds))
             .orElse(hasOrigin && merged.isLive(nowUnixSeconds));
   }
 

@@ -4,6 +4,8 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
 /**
@@ -49,6 +51,24 @@ public final class ReferenceRecords {
     boolean isNoPlainDelete =
         isAmbiguousDelete(copy) && !copy.equals(StoredRecord.tombstone(copy.version()).header());
     return isUnderSameTtlChange(copy, other) && (isNoPlainDelete || !hasOneVersion(other));
+  }
+
+  /**
+   * Returns whether {@code tombstone} wins over a live {@code value}, but may be what GC has left
+   * of a copy that missed the value's renewal. Such a tombstone is {@linkplain
+   * Retention#withoutPayload just older than its copy}, which is not old enough if the copy had the
+   * version of an earlier TTL change. Each read repair by the reference stores that version.
+   */
+  public static boolean mayBeExpiredCopyOf(
+      RecordHeader tombstone, RecordHeader value, long nowUnixSeconds) {
+    RecordVersion deleted = tombstone.payloadVersion();
+    return tombstone.kind() == PayloadKind.TOMBSTONE
+        && !hasOneVersion(tombstone)
+        && deleted.unixSeconds() + Retention.PAYLOAD_GRACE_SECONDS - Retention.LEEWAY_SECONDS
+            <= nowUnixSeconds
+        && value.isLive(nowUnixSeconds)
+        && deleted.isAfter(value.payloadVersion())
+        && value.version().isAfter(deleted);
   }
 
   private static boolean isUnderSameTtlChange(RecordHeader copy, RecordHeader other) {

@@ -1,8 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +32,8 @@ final class ReferenceValueVote {
   /** A compare-and-set backdates its version, and can be committed as long as its log lives. */
   private static final long MAX_IN_FLIGHT_SECONDS = 2 * DecisionLog.LIFETIME_SECONDS;
 
+  private static final int REPLICAS_OF_REFERENCE = 5;
+
   private ReferenceValueVote() {}
 
   /**
@@ -43,16 +45,45 @@ final class ReferenceValueVote {
    */
   static Optional<Map<Integer, ReplicaState>> applyMajority(
       Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
+    return voteOnExpiredCopies(replies, quorum, nowUnixSeconds)
+        .flatMap(settled -> voteOnNewest(settled, quorum, nowUnixSeconds));
+  }
+
+  /** Keeps a majority's renewed value from losing to what is left of an expired copy. */
+  private static Optional<Map<Integer, ReplicaState>> voteOnExpiredCopies(
+      Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
+    if (quorum.primary().replicas().size() < REPLICAS_OF_REFERENCE) {
+      return Optional.of(replies);
+    }
+    List<ReplicaState> states = newestFirst(replies);
+    for (ReplicaState value : states) {
+      List<ReplicaState> rivals = new ArrayList<>(states);
+      rivals.removeIf(state ->
+          !ReferenceRecords.mayBeExpiredCopyOf(headerOf(state), headerOf(value), nowUnixSeconds));
+      if (!rivals.isEmpty() && !quorum.primary().isReachedBy(lacking(value, replies))) {
+        rivals.addFirst(value);
+        return vote(replies, replies, rivals, quorum, nowUnixSeconds - MAX_IN_FLIGHT_SECONDS);
+      }
+    }
+    return Optional.of(replies);
+  }
+
+  /** Returns the replicas that have replied with another value than {@code state}. */
+  private static Set<Integer> lacking(ReplicaState state, Map<Integer, ReplicaState> replies) {
+    Map<Integer, ReplicaState> others = new LinkedHashMap<>(replies);
+    others.values().removeIf(other -> valueOf(other).equals(valueOf(state)));
+    return others.keySet();
+  }
+
+  private static Optional<Map<Integer, ReplicaState>> voteOnNewest(
+      Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
     Map<Integer, ReplicaState> renewed = withLatestTtlChange(replies);
     List<ReplicaState> newestStates = withGreatestVersion(renewed);
     if (newestStates.stream().noneMatch(state -> isSuspect(state, newestStates, nowUnixSeconds))) {
       return Optional.of(replies);
     }
     // A value with one holder is also contested by the replicas that may lack its TTL change.
-    Optional<Bytes> newestValue = valueOf(newestStates.getFirst());
-    Set<Integer> lacking = new HashSet<>(replies.keySet());
-    lacking.removeIf(replica ->
-        valueOf(replies.getOrDefault(replica, ReplicaState.NOTHING)).equals(newestValue));
+    Set<Integer> lacking = lacking(newestStates.getFirst(), replies);
     boolean isAlone = newestStates.size() == 1 && lacking.size() == replies.size() - 1;
     List<ReplicaState> rivals = isAlone ? newestFirst(renewed) : newestStates;
     if (rivals.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {

@@ -301,6 +301,26 @@ class ReferenceValueVoteTest {
         .containsOnly("acknowledged");
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, VALUE", "2, VALUE", "3, TOMBSTONE"})
+  void aRenewedValueOutvotesAMinorityOfExpiredCopies(int expiredCount, PayloadKind expected) {
+    StoredRecord renewed = value("acknowledged", -4 * HOUR_MICROS).merge(NEW_EXPIRATION);
+    StoredRecord repairedByReference =
+        StoredRecord.value(
+            renewed.payload(), new Expiration(NOW - 7_200), version(-3 * HOUR_MICROS));
+    StoredRecord expired =
+        new StoredRecord(repairedByReference.header().withoutExpiredPayload(NOW), Bytes.empty());
+    group.store(single(), expired, IntStream.range(1, 1 + expiredCount).toArray());
+    group.store(single(), renewed, 0);
+    group.store(single(), renewed, IntStream.range(1 + expiredCount, 5).toArray());
+
+    get();
+
+    assertThat(IntStream.range(0, 5))
+        .map(replica -> group.replica(replica).single.orElseThrow().header().kind())
+        .containsOnly(expected);
+  }
+
   @Test
   void aDeletedValueIsOutvotedByReplicasThatHaveOnlyALaterTtlChange() {
     group.store(single(), value("stale", 2), 0);
