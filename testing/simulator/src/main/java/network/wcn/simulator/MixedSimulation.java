@@ -17,6 +17,7 @@ import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.Recovery;
 import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
@@ -107,8 +108,39 @@ public final class MixedSimulation {
     awaySlot.ifPresent(this::bringBack);
     workload.readAll();
     SimulationReport report = commands.finish(workload.report());
+    if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE) && world.takesStep()) {
+      stayAwayWithVersionsOfReference(world.splitConditionRandom());
+    }
     loseDisk(anyMember());
     return report;
+  }
+
+  /** A member takes over the versions of TTL changes from the reference, and is then away. */
+  private void stayAwayWithVersionsOfReference(SplittableRandom choices) {
+    int slot = members().get(choices.nextInt(members().size()));
+    if (database(slot).runsReference) {
+      database(slot).crash();
+      workload.writeAll();
+      bringBack(slot);
+      workload.renewAll();
+      database(slot).switchFromReference();
+      idle(Recovery.SETTLING_NANOS);
+    } else {
+      workload.writeAll();
+      database(slot).crash();
+      workload.renewAllBriefly();
+      database(slot).restart();
+      workload.readAllThroughReference();
+    }
+    world.trace(() -> "operator " + slot + " stays away with versions of the reference");
+    world.operator(slot).nodes.forEach(SimulatedNode::crash);
+    if (choices.nextBoolean()) {
+      database(slot).crash();
+    }
+    workload.renewAll();
+    idle(choices.nextLong(2, 48) * 3_600 * World.SECOND);
+    bringBack(slot);
+    workload.readAll();
   }
 
   /** Our empty databases must become ready, although the reference refuses to say what it holds. */

@@ -52,6 +52,20 @@ final class MixedBugs {
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
+                  "aStaleValueSpreadsAfterAnOutageOnItsFirstDay",
+                  0,
+                  "DatabaseGc",
+                  "lacksRepairs || isInterrupted",
+                  "lacksRepairs")
+              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
+          bug(
+                  "anExpiredCopyDeletesARenewedValue",
+                  31,
+                  "ReferenceRecords",
+                  "value.version().isAfter(deleted)",
+                  "false")
+              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
+          bug(
               "aShortPageEndsTheMapAtACoordinatorOfTheReference",
               2,
               "StorageReads",

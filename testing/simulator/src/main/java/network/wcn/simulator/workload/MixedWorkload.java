@@ -80,7 +80,7 @@ public final class MixedWorkload {
             create(record);
           }
         }
-        case 7, 8 -> renew(record);
+        case 7, 8 -> renew(record, LONG_TTL_SECONDS);
         case 9 -> viaReference.read(record);
         case 10 -> viaReference.scanMap();
         default -> {}
@@ -103,20 +103,29 @@ public final class MixedWorkload {
    * Renews every record, as keep-alives do before any read has repaired a replica that was away.
    */
   public void renewAll() {
-    records().forEach(this::renew);
+    records().forEach(record -> renew(record, LONG_TTL_SECONDS));
   }
 
-  private void renew(RecordModel record) {
+  /** Gives every record a TTL that ends unless it is renewed again soon. */
+  public void renewAllBriefly() {
+    records().forEach(record -> renew(record, 2 * SHORT_TTL_SECONDS));
+  }
+
+  /** Lets the reference's coordinator repair every record. */
+  public void readAllThroughReference() {
+    records().forEach(viaReference::read);
+  }
+
+  private void renew(RecordModel record, long ttlSeconds) {
     if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
       record
           .certainState()
           .filter(old -> livesLong(old) || old.equals(RecordModel.ABSENT))
-          .ifPresent(old -> renew(record, old));
+          .ifPresent(old -> renew(record, old, new Expiration(nowUnixSeconds() + ttlSeconds)));
     }
   }
 
-  private void renew(RecordModel record, State old) {
-    Expiration later = new Expiration(nowUnixSeconds() + LONG_TTL_SECONDS);
+  private void renew(RecordModel record, State old, Expiration later) {
     State next = old.equals(RecordModel.ABSENT) ? old : new State(old.value(), later);
     send(record, next, new Operation.SetExp(record.key, later, nextVersion(record)));
   }
