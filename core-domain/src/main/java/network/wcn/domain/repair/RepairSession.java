@@ -107,8 +107,8 @@ public final class RepairSession {
 
   /**
    * Whether the peer may hold values that a majority has deleted and purged without either of us.
-   * Our own GC horizon then says nothing about them. With three replicas, every majority includes
-   * one of us.
+   * Neither our GC horizon nor an earlier value that we hold then says anything about them. With
+   * three replicas, every majority includes one of us.
    */
   private boolean mayBothHaveMissedDeletes;
 
@@ -331,9 +331,8 @@ public final class RepairSession {
       Map<RecordKey, StoredRecord> ours, Map<RecordKey, StoredRecord> theirs, RecordRepair repair) {
     long now = repair.nowUnixSeconds();
     List<RepairReply.Row> missed = new ArrayList<>();
-    long horizonSeconds = Math.max(ownGcHorizonSeconds, mayBothHaveMissedDeletes ? now : 0);
     theirs.forEach((key, record) -> {
-      switch (repair.needOf(key, Optional.ofNullable(ours.get(key)), record, horizonSeconds)) {
+      switch (ownNeed(key, Optional.ofNullable(ours.get(key)), record, repair)) {
         case NOTHING -> {}
         case MERGE -> missed.add(new RepairReply.Row(key, record));
         case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ false));
@@ -349,6 +348,18 @@ public final class RepairSession {
       }
     });
     return missed;
+  }
+
+  private RecordRepair.Need ownNeed(
+      RecordKey key, Optional<StoredRecord> ours, StoredRecord theirs, RecordRepair repair) {
+    RecordRepair.Need need = repair.needOf(key, ours, theirs, ownGcHorizonSeconds);
+    long now = repair.nowUnixSeconds();
+    boolean mayBeDeleted =
+        mayBothHaveMissedDeletes
+            && !key.namespace().isVerified()
+            && OldValues.isOldValue(theirs.header(), now)
+            && ours.map(theirs::merge).orElse(theirs).isLive(now);
+    return need == RecordRepair.Need.MERGE && mayBeDeleted ? RecordRepair.Need.VOTE : need;
   }
 
   /**
@@ -380,16 +391,14 @@ public final class RepairSession {
   }
 
   /**
-   * Returns whether a read tries to replace an outvoted copy. It removes no recent value, and none
-   * from a shard that is moving.
+   * Returns whether an outvoted copy has to be replaced before we have caught up. A read removes no
+   * recent value. It removes an old one only once its shard has stopped moving.
    */
   private boolean isReplaceable(RecordHeader outvoted, Optional<LiveRecord> found) {
     long now = repairRule.orElseThrow().nowUnixSeconds();
     return found
         .map(live -> !outvoted.version().isAfter(live.version()))
-        .orElse(
-            !neighbours.isMigrating()
-                && OldValues.isPastTombstoneTtl(outvoted.payloadVersion(), now));
+        .orElse(OldValues.isPastTombstoneTtl(outvoted.payloadVersion(), now));
   }
 
   private static boolean isOutvoted(StoredRecord record, Optional<LiveRecord> found) {

@@ -2,6 +2,9 @@ package network.wcn.domain.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,46 @@ class ReturningReplicasTest {
   }
 
   @Test
+  void anAbortedMigrationLeavesNoReplicaCaughtUpWithADeletedValue() {
+    ThreeReplicas network = new ThreeReplicas();
+    network.write(KEY, network.value());
+    network.settle();
+    network.c.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(8);
+    setMigrating(network, true);
+    network.c.restart();
+    network.settle();
+
+    setMigrating(network, false);
+    network.all.forEach(member -> member.stepsPerSecond = 0);
+    network.settle();
+
+    assertThat(network.c.records).containsKey(KEY);
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.RUNNING);
+
+    network.c.stepsPerSecond = 100;
+    network.passSeconds(40);
+
+    assertThat(network.c.records).isEmpty();
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
+  }
+
+  /** Starts or aborts a migration, during which reads remove no value. */
+  private static void setMigrating(ThreeReplicas network, boolean isMigrating) {
+    for (ThreeReplicas.Member member : network.all) {
+      int slot = member.driver.neighbours().ownSlot();
+      member.driver =
+          new RepairDriver(
+              1,
+              Neighbours.of(
+                  isMigrating ? 2 : 1, isMigrating, ThreeReplicas.KEYSPACE, slot, ShardSet.ALL));
+      member.driver.onViewConfirmed();
+      member.missesReadRepairs = isMigrating;
+    }
+  }
+
+  @Test
   void ofFiveReplicasTheFirstToReturnCopiesNoDeletedValueFromTheSecond() {
     ThreeReplicas network = ThreeReplicas.withTwoMore();
     network.settle();
@@ -51,6 +94,28 @@ class ReturningReplicasTest {
 
     assertThat(network.a.catchUp()).isEqualTo(CatchUp.COMPLETE);
     assertThat(network.a.records).isEmpty();
+  }
+
+  @Test
+  void anExpiredValueDoesNotShowThatALaterOneWasNeverDeleted() {
+    ThreeReplicas network = ThreeReplicas.withTwoMore();
+    Expiration inTwoDays = new Expiration(network.now + 2 * ThreeReplicas.DAY);
+    network.write(KEY, StoredRecord.value(Bytes.utf8("first"), inTwoDays, network.version()));
+    network.settle();
+    network.a.isUp = false;
+    network.write(KEY, network.value());
+    network.b.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(8);
+    network.a.restart();
+    network.settle();
+
+    network.b.restart();
+    network.all.forEach(member -> member.stepsPerSecond = member.equals(network.a) ? 100 : 0);
+    network.settle();
+
+    assertThat(network.a.catchUp()).isEqualTo(CatchUp.COMPLETE);
+    assertThat(network.a.records.values()).noneMatch(record -> record.isLive(network.now));
   }
 
   @Test

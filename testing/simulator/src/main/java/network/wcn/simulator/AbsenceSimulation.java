@@ -11,6 +11,7 @@ import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
@@ -29,6 +30,7 @@ import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
+import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
 
 /**
@@ -71,6 +73,10 @@ public final class AbsenceSimulation {
   private static final MapKey LARGE_MAP =
       new MapKey(new Namespace(OperatorId.ZERO, 1), SimulatedKeys.key(0));
 
+  /** No client reads this record, which is deleted while replicas are away. */
+  private static final RecordKey DELETED =
+      new RecordKey.Single(LARGE_MAP.namespace(), LARGE_MAP.key());
+
   private final World world;
   private final CommandWorkload commands;
   private final SplittableRandom random;
@@ -94,14 +100,21 @@ public final class AbsenceSimulation {
   /** Runs one seed; throws a {@link SimulationException} if a guarantee is violated. */
   public static SimulationReport run(
       long seed, SimulationSettings settings, Conditions conditions) {
-    return new AbsenceSimulation(seed, settings, conditions).run();
+    return new AbsenceSimulation(seed, settings, conditions)
+        .run(/* returnsOneByOne= */ seed % 8 == 4);
   }
 
-  private SimulationReport run() {
+  private SimulationReport run(boolean returnsOneByOne) {
     new SimulatedAntiEntropy(world).begin();
     ReplicaSet replicas = keyspace.replicas(ShardId.of(LARGE_MAP.key()));
     List<Integer> shuffledReplicas =
         outages.shuffledSlots().stream().filter(replicas::contains).toList();
+    if (returnsOneByOne) {
+      missDelete(
+          shuffledReplicas.subList(replicas.majority(), shuffledReplicas.size()),
+          shuffledReplicas.subList(0, replicas.majority()));
+      return verify();
+    }
     List<Integer> away = shuffledReplicas.subList(0, random.nextInt(1, replicas.majority()));
     List<Integer> staying = shuffledReplicas.subList(away.size(), shuffledReplicas.size());
 
@@ -125,6 +138,74 @@ public final class AbsenceSimulation {
       outages.switchOn(slot);
       workload.pass(random.nextLong(5 * World.SECOND));
     }
+    return verify();
+  }
+
+  /**
+   * Writes values that one more replica misses each time, and then a delete. Only the last value
+   * has no TTL.
+   */
+  private void deleteWithout(List<Integer> away, List<Integer> staying) {
+    long micros = world.clocks.unixNanos() / 1_000;
+    for (int slot : away) {
+      Expiration expiration =
+          slot == away.getLast()
+              ? Expiration.NEVER
+              : new Expiration(world.clocks.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS);
+      store(slot, StoredRecord.value(Bytes.empty(), expiration, new RecordVersion(micros++)));
+    }
+    for (int slot : staying) {
+      store(slot, StoredRecord.tombstone(new RecordVersion(micros)));
+    }
+  }
+
+  private void store(int slot, StoredRecord record) {
+    database(slot)
+        .loadIgnoringSpace(List.of(new SimulatedDatabase.ExportedRecord(DELETED, record)));
+  }
+
+  /**
+   * Replicas miss a delete until GC has given them up, and return one by one, maybe during a
+   * migration.
+   */
+  private void missDelete(List<Integer> away, List<Integer> staying) {
+    work();
+    away.forEach(outages::switchOff);
+    work();
+    deleteWithout(away, staying);
+    idle(GC_TIMEOUT_HOURS, staying);
+    if (random.nextBoolean()) {
+      new SimulatedOwner(world).startMigration();
+    }
+    for (int slot : away) {
+      outages.switchOn(slot);
+      long endNanos = world.nowNanos() + COPY_NANOS;
+      while (world.nowNanos() < endNanos) {
+        workload.pass(World.SECOND / 2);
+        away.forEach(this::checkDeleted);
+      }
+    }
+    world.operators.forEach(operator -> operator.database.delete(DELETED::equals));
+  }
+
+  private void checkDeleted(int slot) {
+    if (outages.isOn(slot)
+        && world
+            .chain
+            .keyspacesInUse()
+            .getFirst()
+            .replicas(ShardId.of(DELETED.key()))
+            .contains(slot)
+        && database(slot).gc.status().isCaughtUp()
+        && database(slot).export(DELETED::equals).stream()
+            .anyMatch(row -> row.record().isLive(world.clocks.unixSeconds()))) {
+      throw new SimulationException(
+          Guarantee.REPLICAS_CATCH_UP,
+          "operator %d has caught up, but holds a deleted value".formatted(slot));
+    }
+  }
+
+  private SimulationReport verify() {
     workload.pass(COPY_NANOS);
     new Recovery(world, history, workload, faults).healAndVerify(Scenario.ReadKind.RECORDS);
     return commands.finish(

@@ -21,6 +21,18 @@ final class AbsenceBugs {
               "case MERGE -> missed.add(new RepairReply.Row(key, record));",
               "case MERGE -> {}"),
           bug(
+              "anExpiredValueAdmitsADeletedOne",
+              4,
+              "RepairSession",
+              "&& mayBeDeleted ?",
+              "&& mayBeDeleted && ours.isEmpty() ?"),
+          bug(
+              "deletedValuesAreIgnoredInMigrations",
+              100,
+              "RepairSession",
+              ".orElse(OldValues.isPastTombstoneTtl(",
+              ".orElse(!neighbours.isMigrating() && OldValues.isPastTombstoneTtl("),
+          bug(
               "nobodyIsEverGivenUp",
               2,
               "RepairHistory",

@@ -39,7 +39,7 @@ public final class SimulatedOwner {
     return random.nextLong(10) * World.SECOND;
   }
 
-  private void startMigration() {
+  public void startMigration() {
     List<Integer> slots =
         new ArrayList<>(IntStream.range(0, world.operators.size()).boxed().toList());
     for (int i = slots.size() - 1; i > 0; i--) {
