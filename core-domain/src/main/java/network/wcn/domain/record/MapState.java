@@ -128,6 +128,19 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
         version);
   }
 
+  /**
+   * Like {@link #toRecord}, for an update that has replaced the map's TTL. A header stays until
+   * that TTL would have ended, because without one a {@linkplain MapTtl note} could bring it back.
+   */
+  public StoredRecord toRecordReplacing(Expiration replaced, RecordVersion version) {
+    if (!replaced.isExplicit() || header.isSet() || hidesFieldsFrom().isPresent()) {
+      return toRecord(version);
+    }
+    long keptSeconds = version.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS;
+    return StoredRecord.value(
+        encode(), new Expiration(Math.max(keptSeconds, replaced.unixSeconds())), version);
+  }
+
   private Bytes encode() {
     int flags =
         (purge == Purge.PENDING ? PURGE_PENDING_FLAG : 0)

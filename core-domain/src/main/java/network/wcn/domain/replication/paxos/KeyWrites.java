@@ -60,6 +60,7 @@ final class KeyWrites {
   private RecordVersion floor;
 
   private boolean writesHeader;
+  private Expiration replacedTtl = Expiration.NEVER;
 
   /**
    * Begins an update that writes nothing.
@@ -145,6 +146,7 @@ final class KeyWrites {
             new MapHeader(edit.isSet(), ofHeader, map.header().clearedAt(), Optional.empty()),
             ttlOf(edit.expiration(), above(found.highest())),
             purgeInFormat2());
+    replacedTtl = edit.replacedExpiration().orElseThrow();
     extend(found, unused -> edit.expiration().isExplicit() ? Expiration.NEVER : edit.expiration());
     writesHeader = true;
   }
@@ -350,7 +352,9 @@ final class KeyWrites {
       return writes;
     }
     Map<RecordKey, StoredRecord> all = new LinkedHashMap<>();
-    all.put(MapHeader.keyOf(key), map.toRecord(versionAfter(view.header(), map.versionFloor())));
+    all.put(
+        MapHeader.keyOf(key),
+        map.toRecordReplacing(replacedTtl, versionAfter(view.header(), map.versionFloor())));
     all.putAll(writes);
     return all;
   }

@@ -251,6 +251,21 @@ class HeaderTtlTest {
     assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {0, 3 * DAY})
+  void aNoteThatOutlivesPersistDoesNotApplyToFieldsWithTheirOwnTtls(long laterSeconds) {
+    hash.fill(size, hash.in(5 * DAY));
+    hash.notes = new LegacyTtl(hash.in(9 * DAY), Map.of(Bytes.utf8("f0"), hash.in(5 * DAY)));
+    hash.update(map -> map.expire(Expiration.NEVER));
+    replicas.now += laterSeconds;
+    hash.compact();
+
+    hash.update(map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
+    replicas.now += 10 * DAY;
+
+    assertThat(hash.hget("new")).isPresent();
+  }
+
   @Test
   void theNoteOfAnEarlierHashDoesNotApplyToANewOne() {
     hash.notes = new LegacyTtl(hash.in(100), Map.of());
