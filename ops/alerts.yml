@@ -132,7 +132,7 @@ groups:
         expr: wcn_node_key_space_pending_namespaces > 0
         for: 5m
         annotations:
-          summary: "{{ $labels.instance }}: the registration in key space {{ $labels.key_space }} is unfinished, and blocks writes; if key-space add is no longer running, run it again."
+          summary: "{{ $labels.instance }}: the registration in key space {{ $labels.key_space }} is unfinished, and blocks writes; if key-space add or remove is no longer running, run it again."
       - alert: WcnKeySpaceOutdated
         expr: wcn_node_key_space_outdated_nodes > 0
         for: 5m

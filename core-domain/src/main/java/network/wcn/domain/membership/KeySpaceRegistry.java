@@ -31,7 +31,7 @@ public record KeySpaceRegistry(List<Entry> entries) {
    * One namespace of the key space {@code name}.
    *
    * @param sealedAddress how to reach the key space, encrypted with the parent's cluster key; empty
-   *     while the registration is pending
+   *     while its registration or removal is pending
    */
   public record Entry(String name, Namespace namespace, Bytes sealedAddress) {
     public Entry {
@@ -112,6 +112,15 @@ public record KeySpaceRegistry(List<Entry> entries) {
                 entry.name.equals(name) && (!entry.isPending() || entry.namespace.equals(namespace))
                     ? new Entry(name, entry.namespace, sealedAddress)
                     : entry)
+            .toList());
+  }
+
+  /** Returns the registry with all namespaces of the key space {@code name} pending again. */
+  public KeySpaceRegistry withoutAddress(String name) {
+    return new KeySpaceRegistry(
+        entries.stream()
+            .map(entry ->
+                entry.name.equals(name) ? new Entry(name, entry.namespace, Bytes.empty()) : entry)
             .toList());
   }
 

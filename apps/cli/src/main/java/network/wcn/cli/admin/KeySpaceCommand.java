@@ -98,9 +98,22 @@ final class KeySpaceCommand extends CommandGroup {
           "This removes the key space " + name + ".",
           new JsonObject(),
           /* referencePrompts= */ true)) {
-        registration(contract, session).remove(name, isForced);
+        registration(contract, session)
+            .remove(name, isForced, () -> keyToAskNodes(contract, session));
       }
     });
+  }
+
+  private static Optional<ClusterKey> keyToAskNodes(
+      ChangeOptions contract, ContractSession session) {
+    Optional<ClusterKey> key = contract.clusterKey();
+    if (key.isEmpty()) {
+      contract
+          .output()
+          .warn(
+              "without --encryption-key, no node is checked. One that lags keeps sending its clients to the key space");
+    }
+    return key.filter(_ -> session.mayAskNodes());
   }
 
   private static KeySpaceRegistration registration(

@@ -192,9 +192,19 @@ public record KeySpaceRegistration(
   }
 
   private void stopWrites(String name, Namespace namespace, ClusterKey parentKey) {
-    editor.accept(old -> old.withPending(name, namespace));
+    makePending(old -> old.withPending(name, namespace), parentKey);
+    Duration wait = KeySpaceRegistry.timeToStopWrites(SettingsCodec.decode(view.get().settings()));
+    output.note(
+        "Waiting %d s until no node accepts writes of the namespace..."
+            .formatted(wait.toSeconds()));
+    CommandShell.pause(wait);
+  }
+
+  /** Stores an idempotent edit that makes entries pending, and waits until the nodes have it. */
+  private void makePending(UnaryOperator<KeySpaceRegistry> edit, ClusterKey parentKey) {
+    editor.accept(edit);
     ContractView pending = view.get();
-    if (KeySpaceSettings.in(pending.settings()).find(namespace).isEmpty()) {
+    if (callFor(pending, edit).isPresent()) {
       throw new CommandException(
           "the provider does not show the pending registration yet. The namespace's writes stay stopped until you repeat this command");
     }
@@ -204,11 +214,6 @@ public record KeySpaceRegistration(
           "%d of %d nodes did not reply, and are assumed to be down"
               .formatted(silentCount, KnownView.nodesOf(view.get(), parentKey).size()));
     }
-    Duration wait = KeySpaceRegistry.timeToStopWrites(SettingsCodec.decode(view.get().settings()));
-    output.note(
-        "Waiting %d s until no node accepts writes of the namespace..."
-            .formatted(wait.toSeconds()));
-    CommandShell.pause(wait);
   }
 
   /**
@@ -231,7 +236,13 @@ public record KeySpaceRegistration(
     return silent.size();
   }
 
-  public void remove(String name, boolean isForced) {
+  /**
+   * Removes a key space. It would accept the writes of any client that still has its address, so
+   * the namespaces stay pending until no node hands that address out.
+   *
+   * @param parentKey returns empty if the parent's nodes cannot be asked
+   */
+  public void remove(String name, boolean isForced, Supplier<Optional<ClusterKey>> parentKey) {
     List<KeySpaceRegistry.Entry> entries = registry().named(name);
     if (entries.isEmpty()) {
       throw new CommandException("there is no key space " + name);
@@ -242,7 +253,12 @@ public record KeySpaceRegistration(
               + name
               + "; export them if you need them, and pass --force");
     }
-    editor.accept(old -> old.without(entries::contains));
+    if (isForced) {
+      parentKey.get().ifPresent(key -> makePending(old -> old.withoutAddress(name), key));
+    }
+    editor.accept(old ->
+        old.without(
+            entry -> entry.name().equals(name) && (entry.isPending() || entries.contains(entry))));
     reportDone();
   }
 
@@ -274,7 +290,7 @@ public record KeySpaceRegistration(
                     .formatted(
                         entry.name(),
                         entry.namespace(),
-                        entry.isPending() ? " (pending; repeat the registration)" : ""))
+                        entry.isPending() ? " (pending; repeat the registration or removal)" : ""))
             .collect(Collectors.joining("\n"));
     output.answer(
         entries.isEmpty() ? "There are no key spaces." : text,

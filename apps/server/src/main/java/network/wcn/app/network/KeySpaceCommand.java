@@ -114,7 +114,8 @@ final class KeySpaceCommand extends CommandGroup {
       @Parameters(paramLabel = "NAME", description = KeySpaceRegistration.NAME) String name,
       @Option(names = "--force", description = KeySpaceRegistration.FORCE) boolean isForced) {
     try (RunningNetwork parent = options.connect()) {
-      registration(parent, options).remove(name, isForced);
+      registration(parent, options)
+          .remove(name, isForced, () -> Optional.of(parent.plan().clusterKey()));
     }
   }
 

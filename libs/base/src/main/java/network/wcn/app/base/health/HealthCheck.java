@@ -38,7 +38,7 @@ public enum HealthCheck {
   KEY_SPACE_PENDING(
       Severity.FAILURE,
       metric("wcn_node_key_space_pending_namespaces").above(0),
-      "the registration in key space {key_space} is unfinished, and blocks writes; if key-space add is no longer running, run it again"),
+      "the registration in key space {key_space} is unfinished, and blocks writes; if key-space add or remove is no longer running, run it again"),
   KEY_SPACE_OUTDATED(
       Severity.FAILURE,
       metric("wcn_node_key_space_outdated_nodes").above(0),
