@@ -161,10 +161,7 @@ final class KeyReadCoordination extends ParentCoordination {
     }
     // Use the earliest clock of the quorum. An update uses the latest clock of its own quorum, so a
     // record that has expired for this read has expired for later updates too.
-    long now =
-        ReplicaTime.ofRead(
-            agreeing.values().stream().map(each -> each.metadata.clockUnixMillis()).toList(),
-            context.nowUnixSeconds());
+    long now = timeOf(agreeing);
     if (agreeing.values().stream().anyMatch(KeyReadCoordination::mayHavePendingUpdate)
         && hasRecentlyExpired(digest, now)) {
       return false;
@@ -228,6 +225,12 @@ final class KeyReadCoordination extends ParentCoordination {
         .anyMatch(ageMillis -> ageMillis >= 0 && ageMillis < DecisionLog.LIFETIME_SECONDS * 1_000);
   }
 
+  private long timeOf(Map<Integer, Reply> quorum) {
+    return ReplicaTime.ofRead(
+        quorum.values().stream().map(each -> each.metadata.clockUnixMillis()).toList(),
+        context.nowUnixSeconds());
+  }
+
   private void failOrScheduleRetry() {
     Set<Integer> candidates = new HashSet<>(context.quorum().replicas());
     candidates.removeAll(failedReplicas);
@@ -270,17 +273,12 @@ final class KeyReadCoordination extends ParentCoordination {
 
   private void readUnderBallot() {
     isReadingUnderBallot = true;
-    long clockMillis =
-        replies.values().stream()
-            .mapToLong(reply -> reply.metadata.clockUnixMillis())
-            .findFirst()
-            .orElse(0);
-    long now = ReplicaTime.of(clockMillis, context.nowUnixSeconds());
+    long now = timeOf(replies);
     RecordVersion promised =
         LogStatus.highestPromise(replies.values().stream().map(r -> r.metadata.log()).toList());
     ReadPlan plan = context.plan();
     Duration hedgeDelay = Collections.max(List.of(plan.hedgeDelay(), MIN_HEDGE_DELAY));
-    long jitterSeed = clockMillis ^ selection.fields().hashCode();
+    long jitterSeed = now ^ selection.fields().hashCode();
     nested.begin(
         KeyCoordination.reading(
             read,

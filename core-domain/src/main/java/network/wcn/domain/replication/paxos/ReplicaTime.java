@@ -28,10 +28,12 @@ public final class ReplicaTime {
 
   /**
    * Returns the time of a read: the earliest clock that is not clearly wrong. TTLs count from it,
-   * so a wrong clock must not round it down to the coordinator's second.
+   * so neither a wrong clock nor a delay may round it down to the coordinator's second.
    */
   public static long ofRead(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
-    return of(earliestOf(quorumUnixMillis, coordinatorUnixSeconds), coordinatorUnixSeconds);
+    return of(
+        earliestOf(quorumUnixMillis, coordinatorUnixSeconds),
+        currentSecond(quorumUnixMillis, coordinatorUnixSeconds));
   }
 
   /** Ignores clocks that are far behind the coordinator's, which no delay can explain. */
@@ -43,16 +45,20 @@ public final class ReplicaTime {
         .orElse(coordinatorUnixMillis);
   }
 
+  /** Returns the time of an update, which must not overlook an expiry that a read has seen. */
+  public static long ofUpdate(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
+    long second = currentSecond(quorumUnixMillis, coordinatorUnixSeconds);
+    return quorumUnixMillis.stream().mapToLong(clock -> of(clock, second)).max().orElseThrow();
+  }
+
   /**
-   * Returns the time of an update, which must not overlook an expiry that a read has seen. The
-   * coordinator knows only when the update began, and may have retried for seconds since. The
+   * The coordinator knows only when the step began, and may have retried for seconds since. The
    * replicas' time is trusted if all plausible clocks of the quorum show such a delay.
    */
-  public static long ofUpdate(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
+  private static long currentSecond(List<Long> quorumUnixMillis, long coordinatorUnixSeconds) {
     long passedSeconds =
         earliestOf(quorumUnixMillis, coordinatorUnixSeconds) / 1_000 - coordinatorUnixSeconds;
     boolean isLate = passedSeconds > 0 && passedSeconds <= KeyView.JUST_EXPIRED_SECONDS;
-    long second = coordinatorUnixSeconds + (isLate ? passedSeconds : 0);
-    return quorumUnixMillis.stream().mapToLong(clock -> of(clock, second)).max().orElseThrow();
+    return coordinatorUnixSeconds + (isLate ? passedSeconds : 0);
   }
 }

@@ -290,6 +290,13 @@ class KeyCoordinationTest {
   }
 
   @Test
+  void aReadThatHasTakenSecondsHasTheTimeOfTheReplicas() {
+    replicas.clocksAheadMillis.putAll(Map.of(0, 4_100, 1, 4_200, 2, 4_300));
+
+    assertEquals(NOW * 1_000 + 4_100, read(EVERYTHING).nowUnixMillis());
+  }
+
+  @Test
   void aWrongClockDoesNotHideThatAnUpdateHasTakenSeconds() {
     assertEquals(
         Outcome.APPLIED, outcomeOf(update(1, map -> map.field(A).set(A, new Expiration(NOW + 2)))));
