@@ -32,6 +32,7 @@ import network.wcn.port.rpc.RpcService;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.ServerSettings;
 import network.wcn.port.time.Deadline;
+import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.PeerAddresses;
 import network.wcn.wire.identity.SecretKey;
@@ -113,8 +114,20 @@ public final class InMemoryNetwork {
                 Optional.of(namespaceKey)))
         .maxRetries(0)
         .transport(new Transport())
-        // Each reading is later than the last, so the later of two clients' writes wins.
-        .clock(unixMicros::incrementAndGet);
+        .clock(new ManualClock());
+  }
+
+  private final class ManualClock implements WallClock, Ticker {
+    /** Each reading is later than the last, so the later of two clients' writes wins. */
+    @Override
+    public long unixMicros() {
+      return unixMicros.incrementAndGet();
+    }
+
+    @Override
+    public long nanos() {
+      return unixMicros.get() * 1_000;
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
+import network.wcn.domain.client.update.ClientTime;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.LoadEffect;
 import network.wcn.domain.draft.KeyTooLargeException;
@@ -70,7 +71,7 @@ final class KeyLoader {
               + (readCount - 1)
               + " reads; nothing was changed");
     }
-    long sentUnixMillis = operations.clock().unixMillis();
+    ClientTime sent = operations.now();
     LoadedKey answer;
     try {
       answer = Futures.await(send.get());
@@ -80,7 +81,7 @@ final class KeyLoader {
       }
       throw e;
     }
-    return load.onRead(answer, sentUnixMillis, operations.now());
+    return load.onRead(answer, sent, operations.now());
   }
 
   private LegacyTtl readLegacyTtl() {

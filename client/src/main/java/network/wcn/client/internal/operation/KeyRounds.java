@@ -51,12 +51,12 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return writeGuess(operations, write)
-        .thenApply(this::onGuessResult)
+        .thenApply(result -> onGuessResult(operations, result))
         .thenApply(KeyRounds::outcomeOfGuess);
   }
 
-  private UpdateEffect onGuessResult(GuessResult result) {
-    return updater.onGuessResult(result, queues.ticker().nanos());
+  private UpdateEffect onGuessResult(NamespaceOperations operations, GuessResult result) {
+    return updater.onGuessResult(result, operations.now().nanos());
   }
 
   /** An empty result runs the update again, so it must mean that nothing was applied. */
@@ -76,7 +76,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
     while (true) {
       switch (next) {
         case UpdateEffect.WriteGuess write ->
-            next = onGuessResult(Futures.await(writeGuess(operations, write)));
+            next = onGuessResult(operations, Futures.await(writeGuess(operations, write)));
         case UpdateEffect.MustRead() -> next = updater.load(steps, queues.ticker().nanos());
         case UpdateEffect.ReadNearest(Wanted wanted) -> next = readNearest(operations, wanted);
         case UpdateEffect.Load(KeyLoad load) -> next = load(operations, load);

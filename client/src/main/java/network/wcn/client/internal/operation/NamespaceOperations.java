@@ -271,7 +271,7 @@ public final class NamespaceOperations {
   }
 
   ClientTime now() {
-    return new ClientTime(clock.unixMillis(), updates().ticker().nanos());
+    return clock.now(updates().ticker());
   }
 
   private record Sealing(RecordCipher cipher) implements ValueCodec {

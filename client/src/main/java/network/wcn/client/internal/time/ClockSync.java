@@ -104,6 +104,12 @@ public final class ClockSync implements NetworkTime {
     return wallMicros + clock.correctionMicros(wallMicros, ticker.nanos());
   }
 
+  /** A clock that a test moves is its own ticker, so that standing still is not a jump. */
+  @Override
+  public Ticker tickerOr(Ticker usual) {
+    return wall instanceof Ticker own ? own : usual;
+  }
+
   /** Returns what is added to the machine's clock. */
   public synchronized Duration correction() {
     return Duration.of(

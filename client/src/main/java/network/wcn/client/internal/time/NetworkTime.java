@@ -2,6 +2,7 @@ package network.wcn.client.internal.time;
 
 import java.time.Duration;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.port.time.Ticker;
 
 /** The local clock, corrected by the time that nodes report. */
 public interface NetworkTime {
@@ -13,6 +14,11 @@ public interface NetworkTime {
    * time.
    */
   long unixMicrosForWrite();
+
+  /** Returns the monotonic clock against which a jump of this time shows. */
+  default Ticker tickerOr(Ticker usual) {
+    return usual;
+  }
 
   /** Returns whether {@link #unixMicrosForWrite} would wait now. */
   default boolean mustSynchronize() {

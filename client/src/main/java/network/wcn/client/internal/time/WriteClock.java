@@ -8,6 +8,7 @@ import network.wcn.client.OperationException;
 import network.wcn.client.RequestId;
 import network.wcn.client.internal.Failures;
 import network.wcn.domain.client.HybridLogicalClock;
+import network.wcn.domain.client.update.ClientTime;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -15,6 +16,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.port.time.Ticker;
 
 /**
  * Assigns versions and expirations to writes. The highest version of a record wins, so each new
@@ -73,6 +75,10 @@ public final class WriteClock {
 
   public long unixMillis() {
     return time.unixMicros() / 1_000;
+  }
+
+  public ClientTime now(Ticker ticker) {
+    return new ClientTime(unixMillis(), time.tickerOr(ticker).nanos());
   }
 
   public OwnExpirations expirations() {

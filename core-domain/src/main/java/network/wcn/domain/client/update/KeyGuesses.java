@@ -94,8 +94,8 @@ public final class KeyGuesses {
   }
 
   /** Learns the replicas' time from a snapshot that this client has read. */
-  void onSnapshot(KeySnapshot snapshot, long sentUnixMillis, ClientTime received) {
-    replicaClock.onSnapshot(snapshot.unixMillis(), sentUnixMillis, received);
+  void onSnapshot(KeySnapshot snapshot, ClientTime sent, ClientTime received) {
+    replicaClock.onSnapshot(snapshot.unixMillis(), sent, received);
   }
 
   /** Updates the cache after a plain write by this client. */

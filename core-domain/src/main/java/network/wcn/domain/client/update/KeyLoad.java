@@ -95,9 +95,9 @@ public final class KeyLoad {
   }
 
   /** Takes the answer to a read of the key, and runs the steps on it. */
-  public LoadEffect onRead(LoadedKey answer, long sentUnixMillis, ClientTime received) {
+  public LoadEffect onRead(LoadedKey answer, ClientTime sent, ClientTime received) {
     expect(State.READING_KEY);
-    guesses.onSnapshot(answer.snapshot(), sentUnixMillis, received);
+    guesses.onSnapshot(answer.snapshot(), sent, received);
     LoadedKey loaded = legacyTtl.map(answer::with).orElse(answer);
     DraftRun run = steps.runOn(loaded);
     if (run.missing().isPresent()) {

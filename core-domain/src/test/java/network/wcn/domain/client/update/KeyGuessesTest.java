@@ -28,7 +28,7 @@ class KeyGuessesTest {
   private final KeyGuesses guesses = new KeyGuesses(1);
 
   KeyGuessesTest() {
-    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW.unixMillis(), NOW);
+    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW, NOW);
   }
 
   private void set(RecordKey key, Bytes value) {

@@ -44,7 +44,7 @@ class KeyLoadTest {
   private static LoadEffect answer(KeyLoad load, LoadEffect effect) {
     Wanted wanted = assertInstanceOf(LoadEffect.Read.class, effect).wanted();
     return load.onRead(
-        read(wanted, Optional.empty(), List.of(), /* isWholeMap= */ false), NOW.unixMillis(), NOW);
+        read(wanted, Optional.empty(), List.of(), /* isWholeMap= */ false), NOW, NOW);
   }
 
   @Test
@@ -63,7 +63,7 @@ class KeyLoadTest {
         read(Wanted.VALUES, Optional.of(holding(ONE)), List.of(), /* isWholeMap= */ true);
     load.start();
 
-    load.onRead(stored, NOW.unixMillis(), NOW);
+    load.onRead(stored, NOW, NOW);
 
     assertEquals(Optional.of(stored.guessAt(NOW.unixMillis())), guesses.guess(KEY, NOW));
   }
@@ -163,6 +163,6 @@ class KeyLoadTest {
             List.of(new MapEntry(Examples.name(0), Examples.holding(Examples.ONE))),
             true);
 
-    assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW.unixMillis(), NOW));
+    assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW, NOW));
   }
 }

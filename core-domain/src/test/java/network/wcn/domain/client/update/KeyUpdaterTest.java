@@ -49,7 +49,7 @@ class KeyUpdaterTest {
   }
 
   private void learnTheReplicasTime() {
-    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW.unixMillis(), NOW);
+    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW, NOW);
   }
 
   private static KeyLoad loadIn(UpdateEffect effect) {
@@ -60,7 +60,7 @@ class KeyUpdaterTest {
   private UpdateEffect findAbsent(UpdateEffect effect) {
     KeyLoad load = loadIn(effect);
     Wanted wanted = assertInstanceOf(LoadEffect.Read.class, load.start()).wanted();
-    return updater.onLoaded((LoadEffect.Loaded) load.onRead(absent(wanted), NOW.unixMillis(), NOW));
+    return updater.onLoaded((LoadEffect.Loaded) load.onRead(absent(wanted), NOW, NOW));
   }
 
   /** Makes an attempt without a guess, up to its write. */

@@ -41,7 +41,7 @@ class NearestGuessTest {
   private CombinedSteps steps = finalized(Wanted.NOTHING, SET_IF_ABSENT);
 
   NearestGuessTest() {
-    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW.unixMillis(), NOW);
+    guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW, NOW);
     guesses.markUnknown(KEY);
   }
 
