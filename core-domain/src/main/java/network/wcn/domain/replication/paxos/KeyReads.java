@@ -1,5 +1,6 @@
 package network.wcn.domain.replication.paxos;
 
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Refusal;
@@ -21,12 +22,19 @@ import network.wcn.domain.replication.reads.StorageReads;
  * Answers an atomic read of a key at one replica, without a ballot and without writing.
  *
  * <p>The store cannot read several records atomically. So the replica reads the key's log before
- * and after them, and tells the coordinator whether an update may be half visible.
+ * and after them, and tells the coordinator whether an update may be half visible. A
+ * compare-and-set leaves no trace in that log, so the replica also checks that the records have not
+ * changed.
  *
  * @see "docs/internals/atomic-keys.md#reads"
  */
 public final class KeyReads {
   private static final int MAX_ATTEMPTS = 3;
+
+  /** Covers no selection, so the coordinator uses other replicas or reads under a ballot. */
+  private static final KeyView NO_VIEW =
+      new KeyView(
+          Optional.empty(), List.of(), List.of(), KeyView.End.GAVE_UP, /* skippedHash= */ 0);
 
   private KeyReads() {}
 
@@ -73,11 +81,12 @@ public final class KeyReads {
       boolean isStable =
           acceptedBallotOf(stateAfterRead)
               .equals(acceptedBallotOf(state.map(StoredRecord::header)));
-      if (isStable || attempt == MAX_ATTEMPTS) {
+      boolean wasOneState = reader.wasOneState(records);
+      if ((isStable && wasOneState) || attempt == MAX_ATTEMPTS) {
         LogStatus status =
             Acceptor.statusOf(stateAfterRead, isStable ? holds : LogStatus.Holds.SOME, now);
         return ReplicaMessages.reply(
-            new ReplicaMetadata.OfKey(view.get(), status, clockUnixMillis));
+            new ReplicaMetadata.OfKey(wasOneState ? view.get() : NO_VIEW, status, clockUnixMillis));
       }
     }
   }

@@ -38,6 +38,7 @@ final class KeyViewReader implements FieldVisitor {
   private final long unixMillis;
   private final long unixSeconds;
   private final List<MapEntry> leading = new ArrayList<>();
+  private final List<Optional<RecordHeader>> namedHeaders = new ArrayList<>();
   private MapHeader mapHeader = MapHeader.NONE;
   private Optional<HeaderTtl> passedTtl = Optional.empty();
   private long recentSeconds = KeyView.JUST_EXPIRED_SECONDS;
@@ -83,8 +84,9 @@ final class KeyViewReader implements FieldVisitor {
     List<Optional<StoredRecord>> named = new ArrayList<>();
     boolean hasLiveField = false;
     for (RecordKey key : selection.named()) {
-      Optional<StoredRecord> record =
-          KeyView.normalized(read(records, key), unixSeconds, this::valueOrDigest);
+      Optional<StoredRecord> found = read(records, key);
+      namedHeaders.add(found.map(StoredRecord::header));
+      Optional<StoredRecord> record = KeyView.normalized(found, unixSeconds, this::valueOrDigest);
       named.add(record);
       hasLiveField |=
           key instanceof RecordKey.Field
@@ -109,6 +111,22 @@ final class KeyViewReader implements FieldVisitor {
             // A scan that gave up does not claim that any field is absent.
             KeyView.skippedHash(end == KeyView.End.GAVE_UP ? 0 : deadHash, renewableHash));
     return Optional.of(view).filter(unused -> Math.max(sizeBytes, view.sizeBytes()) <= maxBytes);
+  }
+
+  /**
+   * Returns whether the view was the store's state at its last access, which is the scan or else
+   * the last named record. That holds if no record before it has changed since it was read.
+   */
+  boolean wasOneState(RecordReader stored) {
+    RecordReader records = MapHeaderReader.of(stored, mapHeader);
+    List<RecordKey> keys = selection.named();
+    boolean hasScanned = end != KeyView.End.ENOUGH || !leading.isEmpty();
+    for (int i = 0; i < keys.size() - (hasScanned ? 0 : 1); i++) {
+      if (!records.readHeader(keys.get(i)).equals(namedHeaders.get(i))) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private Optional<StoredRecord> read(RecordReader records, RecordKey key) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -197,6 +198,41 @@ class KeyCoordinationTest {
 
     assertEquals(Outcome.CONFLICT, outcomeOf(create("cas")));
     assertEquals("a=update b=update", content());
+  }
+
+  private void compareAndSet(Bytes name, Bytes value) {
+    RecordKey field = KEY.field(name);
+    RecordVersion stored =
+        Objects.requireNonNull(replicas.stores.getFirst().get(field)).header().version();
+    Operation.Set write =
+        new Operation.Set(field, value, LATER, new RecordVersion(NOW * 1_000_000 + ++sequence));
+    assertEquals(
+        Outcome.APPLIED,
+        outcomeOf(
+            new Operation.Conditional(write, new Condition(stored, Optional.empty()), sequence)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aReadThatSeesACompareAndSetSeesTheOneBeforeIt(int disturbedAttempts) {
+    replicas.replicaCount = 1;
+    List.of(A, B).forEach(name -> replicas.store(KEY.field(name), plain("0"), 0));
+    AtomicInteger count = new AtomicInteger();
+    replicas.beforeRead =
+        key -> {
+          if (key.equals(KEY.field(B)) && count.get() < disturbedAttempts) {
+            Consumer<RecordKey> self = replicas.beforeRead;
+            replicas.beforeRead = _ -> {};
+            Bytes value = Bytes.utf8(Integer.toString(count.incrementAndGet()));
+            compareAndSet(A, value);
+            compareAndSet(B, value);
+            replicas.beforeRead = self;
+          }
+        };
+
+    MapDraft map = read(Wanted.fields(List.of(A, B)).and(Wanted.VALUES)).map();
+
+    assertEquals(map.field(A).value(), map.field(B).value());
   }
 
   private void assertARepairRunsAfterTheAnswerAndReturnsItsPermit(Runnable operation) {

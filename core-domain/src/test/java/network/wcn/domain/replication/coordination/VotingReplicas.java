@@ -13,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -75,6 +76,7 @@ final class VotingReplicas implements RepairBudget {
   final List<Duration> pauses = new ArrayList<>();
   ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
+  Consumer<RecordKey> beforeRead = _ -> {};
   int calls;
   long now = NOW;
 
@@ -208,7 +210,7 @@ final class VotingReplicas implements RepairBudget {
 
   private StorageReads readsOf(int replica) {
     return new StorageReads(
-        new Reader(stores.get(replica)),
+        new Reader(stores.get(replica), beforeRead),
         PageLimits.DEFAULT,
         () -> incomplete.contains(replica) ? MissingShards.all(1) : MissingShards.NONE,
         () -> false,
@@ -219,9 +221,11 @@ final class VotingReplicas implements RepairBudget {
         () -> Long.MAX_VALUE);
   }
 
-  private record Reader(NavigableMap<RecordKey, StoredRecord> store) implements RecordReader {
+  private record Reader(NavigableMap<RecordKey, StoredRecord> store, Consumer<RecordKey> beforeRead)
+      implements RecordReader {
     @Override
     public Optional<StoredRecord> read(RecordKey key) {
+      beforeRead.accept(key);
       return Optional.ofNullable(store.get(key));
     }
 
