@@ -74,12 +74,13 @@ public final class RoundRules {
    * Returns why a round in which an operator was down does not count, if so. Such a round waits
    * until the oracle knows every change that a node could have known.
    *
-   * @param overdueSeconds how much longer than planned the round has waited for a read of the chain
+   * @param gapSeconds how far the chain advanced in the read that ended the wait. After a long gap,
+   *     events may still be on their way
    * @param hasAccessChanged whether something that the probes depend on has changed around the
    *     round
    */
-  public static Optional<Drop> afterWait(long overdueSeconds, boolean hasAccessChanged) {
-    if (overdueSeconds > MAX_TARGET_AGE_SECONDS) {
+  public static Optional<Drop> afterWait(long gapSeconds, boolean hasAccessChanged) {
+    if (gapSeconds > MAX_TARGET_AGE_SECONDS) {
       return Optional.of(Drop.OLD_TARGETS);
     }
     return hasAccessChanged ? Optional.of(Drop.CONTRACT_CHANGED) : Optional.empty();

@@ -178,7 +178,7 @@ public final class OracleServer {
         lifecycle,
         "verdicts",
         () -> {
-          sampler.settle(targets.get().orElseThrow().readAt());
+          sampler.settle(targets.get().orElseThrow());
           return REPORT_INTERVAL;
         });
     UsageSampler usage = new UsageSampler(nodes::askUsage, store, metrics);
@@ -336,13 +336,15 @@ public final class OracleServer {
             .get()
             .map(Sampler.Targets::view)
             .filter(view -> view.version().equals(cluster.version()));
+    boolean mayBeIdle =
+        probeSettings.followsChainClock() || OracleAdapters.minesOnDemand(contracts);
     targets.set(
         Optional.of(
             new Sampler.Targets(
                 unchangedView.orElseGet(() -> readView(cluster)),
                 performance.registry().active(),
                 now(),
-                probeSettings.followsChainClock() ? now() : chainTime)));
+                mayBeIdle ? Math.max(now(), chainTime) : chainTime)));
     return readInterval();
   }
 

@@ -42,6 +42,9 @@ final class Sampler {
 
   private boolean isWarm;
 
+  /** The Unix seconds up to which the chain had been read at the last {@link #settle}. */
+  private long chainKnownUntil;
+
   /** The results of a round, by registry ID. */
   private record Verdicts(
       long time,
@@ -137,11 +140,14 @@ final class Sampler {
    * Records or discards the rounds that have waited long enough. May run concurrently with {@link
    * #sample}.
    */
-  void settle(long chainReadAt) {
-    while (!waiting.isEmpty() && waiting.element().time + propagationSeconds <= chainReadAt) {
+  void settle(Targets latest) {
+    // A provider that lags still answers, so only its newest block says what the oracle knows.
+    long knownBefore = chainKnownUntil;
+    chainKnownUntil = Math.min(latest.readAt(), latest.chainTime());
+    while (!waiting.isEmpty() && waiting.element().time + propagationSeconds <= chainKnownUntil) {
       Verdicts round = waiting.remove();
       RoundRules.afterWait(
-              chainReadAt - round.time - propagationSeconds,
+              chainKnownUntil - knownBefore,
               access.current().hasChangedSince(round.time - propagationSeconds, round.granter))
           .ifPresentOrElse(why -> drop(why, 0, 0), () -> record(round));
     }

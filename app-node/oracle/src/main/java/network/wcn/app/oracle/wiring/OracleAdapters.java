@@ -5,6 +5,7 @@ import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.adapter.evm.EvmConnection;
 import network.wcn.adapter.evm.incentive.EvmIncentiveContracts;
 import network.wcn.adapter.evm.provider.EvmSettings;
+import network.wcn.adapter.evm.provider.Providers;
 import network.wcn.adapter.evm.rpc.ProxyVariables;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.environment.GivenVariables;
@@ -46,6 +47,11 @@ public final class OracleAdapters {
    */
   public static Optional<AccountSigner> reportSigner(OracleSettings settings) {
     return settings.signerKey().map(ChainSigner::of);
+  }
+
+  /** Returns whether the chain's newest block can be old although the provider is in sync. */
+  public static boolean minesOnDemand(IncentiveContracts contracts) {
+    return Providers.isDevelopmentChain(contracts.chainId());
   }
 
   public static ClusterContract cluster(OracleSettings settings, ProbeSettings probe) {

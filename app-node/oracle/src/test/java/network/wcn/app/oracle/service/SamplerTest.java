@@ -37,7 +37,9 @@ class SamplerTest {
   private long nanos;
   private long chainTime = NOW;
   private long eventTime;
-  private long nextChainRead = NOW + 60;
+  private long lastBlockTime = NOW + 59;
+  private long nextBlockTime = NOW + 60;
+  private long providerLagSeconds;
   private Runnable afterRound = () -> {};
 
   /** The operator in slot 4 is the only one that lists this oracle. */
@@ -79,10 +81,14 @@ class SamplerTest {
     var targets =
         new Sampler.Targets(TestCluster.view(), List.of(operator), targetsReadAt, chainTime);
     sampler.sample(targets, NOW);
-    sampler.settle(NOW + 59);
+    sampler.settle(chainRead(lastBlockTime + providerLagSeconds, lastBlockTime));
     afterRound.run();
-    sampler.settle(nextChainRead);
+    sampler.settle(chainRead(nextBlockTime + providerLagSeconds, nextBlockTime));
     return new OperatorUptime(EPOCH, 7, List.of(store.samples(EPOCH)));
+  }
+
+  private static Sampler.Targets chainRead(long readAt, long blockTime) {
+    return new Sampler.Targets(TestCluster.view(), List.of(), readAt, blockTime);
   }
 
   @Test
@@ -111,6 +117,29 @@ class SamplerTest {
   }
 
   @Test
+  void aChangeThatALaggingProviderShowsLateCostsNothing() throws InterruptedException {
+    providerLagSeconds = 120;
+    lastBlockTime = NOW;
+    afterRound = () -> updateEntry(4, NOW + providerLagSeconds);
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
+  void aLaggingProviderAloneExcusesNoOperator() throws InterruptedException {
+    providerLagSeconds = 60;
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isOne();
+  }
+
+  @Test
+  void aRoundDuringAnOutageCostsNothingEvenIfTheEventsAreStillToCome() throws InterruptedException {
+    lastBlockTime = NOW - 30;
+
+    assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
+  }
+
+  @Test
   void missedEventsCostNothing() throws InterruptedException {
     eventTime = NOW;
     afterRound = access::onMissedEvents;
@@ -120,7 +149,7 @@ class SamplerTest {
 
   @Test
   void aRoundBeforeAnOutageOfTheChainCostsNothing() throws InterruptedException {
-    nextChainRead = NOW + 121;
+    nextBlockTime = NOW + 121;
 
     assertThat(sample(NOW, 1, 2).unitsDown()).isZero();
   }
