@@ -22,7 +22,7 @@ import network.wcn.domain.replication.StorageRequest;
  * <pre>
  *  request                   allowed for
  *  read or write a record    every node, with a currently accepted keyspace version
- *  use a key space's records nobody; while it is being registered, reads only
+ *  use a key space's records nobody; reads only, until a registration finds none
  *  forward such a request    the same nodes, to any operator
  *  write the nodes' records  nobody: they hold this operator's migration progress
  *  copy shards               during a migration every node, once copying has begun;
@@ -59,8 +59,8 @@ public final class NodeRights {
 
   /**
    * Returns why a replica refuses a request in a namespace of a key space. The coordinator checks
-   * that too, but its view may be outdated. While a registration is pending, reads may still repair
-   * what they find.
+   * that too, but its view may be outdated. While the namespace is read-only, reads may still
+   * repair what they find.
    */
   public static Optional<Refusal> refusalInKeySpace(ClusterView view, StorageRequest request) {
     boolean isPartOfRead =

@@ -15,14 +15,23 @@ import network.wcn.domain.operation.Refusal;
  * network is a <em>key space</em> in the whitepaper's sense: it has its own regions and replica
  * count. It is unrelated to {@code Keyspace}, the table of shards.
  *
- * <p>A namespace is never in two places. Registering it first stops its writes in the parent. Only
- * if it is then found empty do clients learn the key space's address, and from then on the parent
- * refuses its reads too.
+ * <p>A namespace is never in two places. Registering it first stops its writes in the parent. If it
+ * is then found empty, it is <em>closed</em>: the parent refuses its reads too. Only then do
+ * clients learn the key space's address. Nodes can be one step apart, so a removal closes it first
+ * as well.
+ *
+ * <pre>
+ *  add     no entry ─▶ read-only ─▶ closed ─▶ address
+ *  remove  address ─▶ closed ─▶ no entry
+ * </pre>
  *
  * @see "docs/deploy/key-spaces.md"
  */
 public record KeySpaceRegistry(List<Entry> entries) {
   public static final KeySpaceRegistry EMPTY = new KeySpaceRegistry(List.of());
+
+  /** No client can open this address. Nodes of 0.7.0 refuse reads and writes, as for any other. */
+  private static final Bytes CLOSED = Bytes.of((byte) 0);
 
   /** Longer than a node works on one operation. */
   private static final Duration MAX_OPERATION_TIME = Duration.ofSeconds(10);
@@ -31,7 +40,7 @@ public record KeySpaceRegistry(List<Entry> entries) {
    * One namespace of the key space {@code name}.
    *
    * @param sealedAddress how to reach the key space, encrypted with the parent's cluster key; empty
-   *     while its registration or removal is pending
+   *     while the namespace is read-only, and a zero byte while it is closed
    */
   public record Entry(String name, Namespace namespace, Bytes sealedAddress) {
     public Entry {
@@ -43,7 +52,13 @@ public record KeySpaceRegistry(List<Entry> entries) {
       }
     }
 
+    /** Returns whether a registration or removal is unfinished. */
     public boolean isPending() {
+      return isReadOnly() || sealedAddress.equals(CLOSED);
+    }
+
+    /** Returns whether the parent still serves reads, because no client has got an address. */
+    public boolean isReadOnly() {
       return sealedAddress.isEmpty();
     }
   }
@@ -81,7 +96,7 @@ public record KeySpaceRegistry(List<Entry> entries) {
   /** Returns why the parent must not read or write in {@code namespace}, or empty if it may. */
   public Optional<Refusal> refusalOf(Namespace namespace, boolean isRead) {
     return find(namespace)
-        .filter(entry -> !entry.isPending() || !isRead)
+        .filter(entry -> !entry.isReadOnly() || !isRead)
         .map(entry ->
             (entry.isPending() ? Refusal.Kind.KEY_SPACE_PENDING : Refusal.Kind.IN_KEY_SPACE)
                 .refusal());
@@ -115,12 +130,21 @@ public record KeySpaceRegistry(List<Entry> entries) {
             .toList());
   }
 
-  /** Returns the registry with all namespaces of the key space {@code name} pending again. */
+  /** Returns the registry with {@code namespace} closed, if it was read-only. */
+  public KeySpaceRegistry withoutReads(Namespace namespace) {
+    return closing(entry -> entry.namespace.equals(namespace) && entry.isReadOnly());
+  }
+
+  /** Returns the registry with the registered namespaces of the key space {@code name} closed. */
   public KeySpaceRegistry withoutAddress(String name) {
+    return closing(entry -> entry.name.equals(name) && !entry.isPending());
+  }
+
+  private KeySpaceRegistry closing(Predicate<Entry> isClosed) {
     return new KeySpaceRegistry(
         entries.stream()
             .map(entry ->
-                entry.name.equals(name) ? new Entry(name, entry.namespace, Bytes.empty()) : entry)
+                isClosed.test(entry) ? new Entry(entry.name, entry.namespace, CLOSED) : entry)
             .toList());
   }
 

@@ -33,6 +33,19 @@ class KeySpaceRegistryTest {
   }
 
   @Test
+  void theStepsBeforeAndAfterAnAddressRefuseReads() {
+    KeySpaceRegistry closed = pending.withoutReads(SHOP);
+
+    assertTrue(closed.refusalOf(new Operation.Get(SHOP, KEY)).orElseThrow().isRetryable());
+    assertEquals(closed, closed.withAddress("eu", SHOP, ADDRESS).withoutAddress("eu"));
+  }
+
+  @Test
+  void aRemovalDoesNotCloseANamespaceThatMayHaveRecords() {
+    assertEquals(pending, pending.withoutAddress("eu"));
+  }
+
+  @Test
   void completingOneRegistrationLeavesAnInterruptedOnePending() {
     assertTrue(
         pending

@@ -51,7 +51,7 @@ final class KeySpaceCommand extends CommandGroup {
     contract.run(session -> {
       ClientConfig client = clientIn(clientFile, session);
       if (contract.previewAndConfirm(
-          "This registers the namespace of %s in the key space %s, with two transactions."
+          "This registers the namespace of %s in the key space %s, with three transactions."
               .formatted(clientFile, name),
           new JsonObject(),
           /* referencePrompts= */ true)) {

@@ -36,9 +36,9 @@ import network.wcn.wire.onchain.SettingsCodec;
  * Registers and removes key spaces, for {@code wcn admin} and {@code wcn network}. A key space is
  * another network to which this network, the parent, hands over a namespace.
  *
- * <p>Registration stops the namespace's writes in the parent, checks that it is empty, and then
- * publishes the key space's address in the {@link KeySpaceRegistry}. It can be repeated after an
- * interruption.
+ * <p>Registration stops the namespace's writes in the parent, checks that it is empty, stops its
+ * reads, and then publishes the key space's address in the {@link KeySpaceRegistry}. It can be
+ * repeated after an interruption.
  *
  * @param view reads the parent's current view
  * @param editor stores a change of the parent's registry, which {@code view} may show only later
@@ -81,7 +81,7 @@ public record KeySpaceRegistration(
       Namespace namespace = records.async().namespace();
       requireNoConflict(name, namespace, parentKey, clusterKey);
       boolean isNew =
-          registry().find(namespace).map(KeySpaceRegistry.Entry::isPending).orElse(true);
+          registry().find(namespace).map(KeySpaceRegistry.Entry::isReadOnly).orElse(true);
 
       grantAccess.run();
       requireUsable(
@@ -98,6 +98,9 @@ public record KeySpaceRegistration(
         requireEmpty(records);
         stopWrites(name, namespace, parentKey);
         requireEmpty(records);
+      }
+      if (registry().find(namespace).map(KeySpaceRegistry.Entry::isPending).orElse(true)) {
+        makePending(old -> old.withoutReads(namespace), parentKey);
       }
       Bytes address =
           new KeySpaceAddress(clusterKey, nodes.stream().map(ClientNode::toString).toList())
@@ -145,7 +148,7 @@ public record KeySpaceRegistration(
             () -> problemWith(new NamespaceContent(records)));
     if (problem.isPresent()) {
       editor.accept(
-          old -> old.without(entry -> entry.isPending() && entry.namespace().equals(namespace)));
+          old -> old.without(entry -> entry.isReadOnly() && entry.namespace().equals(namespace)));
       throw new CommandException(
           problem.get() + "; see docs/deploy/key-spaces.md#existing-records");
     }
@@ -247,7 +250,7 @@ public record KeySpaceRegistration(
     if (entries.isEmpty()) {
       throw new CommandException("there is no key space " + name);
     }
-    if (!isForced && !entries.stream().allMatch(KeySpaceRegistry.Entry::isPending)) {
+    if (!isForced && !entries.stream().allMatch(KeySpaceRegistry.Entry::isReadOnly)) {
       throw new CommandException(
           "clients would no longer see the records in "
               + name

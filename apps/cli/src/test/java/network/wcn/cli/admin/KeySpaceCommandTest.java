@@ -23,6 +23,23 @@ class KeySpaceCommandTest {
   }
 
   @Test
+  void anInterruptedRemovalRefusesReadsAndStillNeedsForce() {
+    KeySpaceRegistry interrupted =
+        KeySpaceRegistry.EMPTY
+            .withPending("eu", Namespace.SHARED)
+            .withAddress("eu", Namespace.SHARED, Bytes.utf8("sealed"))
+            .withoutAddress("eu");
+    network.submit(
+        OWNER, KeySpaceRegistration.callFor(network.view(), _ -> interrupted).orElseThrow());
+
+    int status = network.as(OWNER, "admin", "key-space", "remove", "eu", "--yes");
+
+    assertThat(status).isNotEqualTo(ExitStatus.DONE);
+    assertThat(network.err()).contains("--force");
+    assertThat(registry().refusalOf(Namespace.SHARED, /* isRead= */ true)).isPresent();
+  }
+
+  @Test
   void aRemovalStaysPendingWhileANodeHandsOutTheAddress() {
     KeySpaceRegistry pending = KeySpaceRegistry.EMPTY.withPending("eu", Namespace.SHARED);
     KeySpaceRegistry registered = pending.withAddress("eu", Namespace.SHARED, Bytes.utf8("sealed"));
@@ -45,7 +62,7 @@ class KeySpaceCommandTest {
       int status = network.as(OWNER, "admin", "key-space", "remove", "eu", "--force", "--yes");
 
       assertThat(status).as(network.err()).isEqualTo(ExitStatus.DONE);
-      assertThat(whenAsked).containsExactly(pending, pending);
+      assertThat(whenAsked).hasSize(2).containsOnly(registered.withoutAddress("eu"));
       assertThat(registry()).isEqualTo(KeySpaceRegistry.EMPTY);
     }
   }

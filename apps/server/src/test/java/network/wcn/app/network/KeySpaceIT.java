@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.running.RunningNetwork;
@@ -16,10 +18,12 @@ import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.GatewayLeftovers;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
+import network.wcn.wire.onchain.KeySpaceSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -58,6 +62,8 @@ class KeySpaceIT {
 
         assertNoAddressWhileProvidersLag(net, config, europe);
 
+        assertLaggingNodesRefuseReadsOnceThereIsAnAddress(net, config, europe, records);
+        String _ = parent.network("key-space remove eu --force").done();
         parent.stop(3);
         keySpace.stop(1);
         var registration = parent.network(register);
@@ -97,6 +103,32 @@ class KeySpaceIT {
               assertThatThrownBy(() -> client.records().get("cart"))
                   .hasMessageContaining("is in a registered key space"));
     }
+  }
+
+  /** Only the command's provider shows the address, with which clients could already write. */
+  private static void assertLaggingNodesRefuseReadsOnceThereIsAnAddress(
+      Path net, ClientConfig client, Path child, Records records) {
+    NetworkDirectory owner = new NetworkDirectory(net);
+    ClientConfig target = ClientConfig.read(child.resolve("client.json"));
+    Output output = new Output();
+    CommandLine _ = new CommandLine(output.command());
+    try (RunningNetwork parent = RunningNetwork.connect(owner, owner.read(), _ -> {})) {
+      AtomicReference<ContractView> chain = new AtomicReference<>(parent.view());
+      Consumer<UnaryOperator<KeySpaceRegistry>> editor =
+          edit -> {
+            ContractView view = parent.view();
+            KeySpaceRegistry next = edit.apply(KeySpaceSettings.in(view.settings()));
+            if (next.entries().getFirst().isPending()) {
+              KeySpaceRegistration.callFor(view, edit).ifPresent(parent::submit);
+              chain.set(parent.view());
+            } else {
+              chain.set(view.withSettings(KeySpaceSettings.appliedTo(view.settings(), next)));
+            }
+          };
+      new KeySpaceRegistration(chain::get, editor, output)
+          .add("eu", client, target.nodes(), target.clusterKey().orElseThrow(), () -> {});
+    }
+    assertThatThrownBy(() -> records.get("cart")).hasMessageContaining("key space");
   }
 
   /** The chain accepts each change, but neither the command nor the nodes see it yet. */
