@@ -104,9 +104,10 @@ final class DataExport {
   }
 
   /**
-   * Returns why the caller would not get a complete copy. Requests from nodes have a shard set or a
-   * keyspace version. Those from {@code wcn db export} and {@code import} have neither, and ignore
-   * dropped shards.
+   * Returns why the caller would not get a complete copy. Requests from {@code wcn db export} and
+   * {@code import} have neither a shard set nor a keyspace version, and ignore dropped shards.
+   * Until the first migration, the rebuilds and backups of 0.7.0 look the same, so they are refused
+   * only once that release is kept out.
    */
   private Optional<Refusal> refusalOf(ReadDataRequest request) {
     ShardSet shards = request.shards();
@@ -117,9 +118,10 @@ final class DataExport {
     if (lacksShards && !request.allowsIncomplete()) {
       return Optional.of(Refusal.refilling());
     }
-    return isFromNode
+    ReleaseFence fence = new ReleaseFence(finalizedByNetwork.get());
+    return isFromNode || fence.mark().isEmpty()
         ? Optional.empty()
-        : new ReleaseFence(finalizedByNetwork.get()).refusalOfSwitch().map(Refusal::unauthorized);
+        : fence.refusalOfSwitch().map(Refusal::unauthorized);
   }
 
   private void sendRecords(Sender sender, ReadDataRequest request) {

@@ -30,6 +30,8 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.verified.NamespaceOwner;
 import network.wcn.port.metrics.Metrics;
@@ -170,6 +172,26 @@ class BulkTransfersTest extends TransferFixture {
     }
     thread.join();
     return stream.sent().stream().map(DataTransferCodec::decodeMessage).toList();
+  }
+
+  @Test
+  void theBackupsAndRebuildsOf070AreServedUntilALaterReleaseIsFinalized() {
+    assertInstanceOf(
+        ReadDataMessage.Accepted.class, replyToPlainRange(ReleaseFence.LAST_UNANNOUNCED));
+    assertInstanceOf(ReadDataMessage.Refused.class, replyToPlainRange(ReleaseFence.OWN));
+  }
+
+  private ReadDataMessage replyToPlainRange(Release finalized) {
+    QueuedFrames stream =
+        new QueuedFrames(List.of(DataTransferCodec.encodeRequest(new ReadDataRequest(0, -1L, 0))));
+    new DataExport(
+            source,
+            () -> MissingShards.NONE,
+            ShardDrops.NONE,
+            () -> Optional.of(finalized),
+            new LargeTransfers(1))
+        .serve(stream);
+    return DataTransferCodec.decodeMessage(stream.sent().getFirst());
   }
 
   @Test
