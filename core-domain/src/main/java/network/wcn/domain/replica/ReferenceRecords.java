@@ -62,10 +62,16 @@ public final class ReferenceRecords {
   public static boolean mayBeExpiredCopyOf(
       RecordHeader tombstone, RecordHeader value, long nowUnixSeconds) {
     RecordVersion deleted = tombstone.payloadVersion();
+    long earliestGcSeconds =
+        deleted.unixSeconds() + Retention.PAYLOAD_GRACE_SECONDS - Retention.LEEWAY_SECONDS;
+    // A compare-and-set that deletes a renewed value also has two versions, but misses no renewal.
+    boolean mayHaveMissedRenewal =
+        !tombstone.version().isAfter(value.version())
+            || tombstone.version().unixSeconds() >= earliestGcSeconds;
     return tombstone.kind() == PayloadKind.TOMBSTONE
         && !hasOneVersion(tombstone)
-        && deleted.unixSeconds() + Retention.PAYLOAD_GRACE_SECONDS - Retention.LEEWAY_SECONDS
-            <= nowUnixSeconds
+        && earliestGcSeconds <= nowUnixSeconds
+        && mayHaveMissedRenewal
         && value.isLive(nowUnixSeconds)
         && deleted.isAfter(value.payloadVersion())
         && value.version().isAfter(deleted);

@@ -20,6 +20,7 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replica.ReferenceRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -299,6 +300,22 @@ class ReferenceValueVoteTest {
     assertThat(IntStream.range(0, 5))
         .map(replica -> group.replica(replica).read(field).orElseThrow().payload().toUtf8())
         .containsOnly("acknowledged");
+  }
+
+  @Test
+  void aLockThatWasRenewedAndReleasedIsNotTakenForAnExpiredCopy() {
+    Expiration end = new Expiration(NOW + 3_600);
+    RecordHeader renewed =
+        new RecordHeader(
+            PayloadKind.VALUE, version(-4 * HOUR_MICROS), end, version(-4 * HOUR_MICROS + 1_000));
+    RecordHeader released =
+        new RecordHeader(
+            PayloadKind.TOMBSTONE,
+            version(-4 * HOUR_MICROS + 1),
+            end,
+            version(-4 * HOUR_MICROS + 1_001));
+
+    assertThat(ReferenceRecords.mayBeExpiredCopyOf(released, renewed, NOW)).isFalse();
   }
 
   @ParameterizedTest
