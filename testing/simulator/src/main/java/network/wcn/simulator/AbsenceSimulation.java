@@ -1,6 +1,7 @@
 package network.wcn.simulator;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -10,7 +11,9 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
@@ -73,9 +76,14 @@ public final class AbsenceSimulation {
   private static final MapKey LARGE_MAP =
       new MapKey(new Namespace(OperatorId.ZERO, 1), SimulatedKeys.key(0));
 
-  /** No client reads this record, which is deleted while replicas are away. */
-  private static final RecordKey DELETED =
-      new RecordKey.Single(LARGE_MAP.namespace(), LARGE_MAP.key());
+  /**
+   * No client reads these records, which are deleted while replicas are away. The field is also
+   * hidden by its map's header.
+   */
+  private static final List<RecordKey> DELETED =
+      List.of(
+          new RecordKey.Single(LARGE_MAP.namespace(), LARGE_MAP.key()),
+          LARGE_MAP.field(Bytes.empty()));
 
   private final World world;
   private final CommandWorkload commands;
@@ -154,14 +162,28 @@ public final class AbsenceSimulation {
               : new Expiration(world.clocks.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS);
       store(slot, StoredRecord.value(Bytes.empty(), expiration, new RecordVersion(micros++)));
     }
+    RecordVersion deletedAt = new RecordVersion(micros);
+    MapState purged =
+        new MapState(
+            new MapHeader(/* isSet= */ true, Expiration.NEVER, deletedAt, Optional.empty()),
+            Optional.empty(),
+            MapState.Purge.DONE);
     for (int slot : staying) {
-      store(slot, StoredRecord.tombstone(new RecordVersion(micros)));
+      store(slot, StoredRecord.tombstone(deletedAt));
+      database(slot)
+          .loadIgnoringSpace(
+              List.of(
+                  new SimulatedDatabase.ExportedRecord(
+                      MapHeader.keyOf(LARGE_MAP), purged.toRecord(deletedAt))));
     }
   }
 
   private void store(int slot, StoredRecord record) {
     database(slot)
-        .loadIgnoringSpace(List.of(new SimulatedDatabase.ExportedRecord(DELETED, record)));
+        .loadIgnoringSpace(
+            DELETED.stream()
+                .map(key -> new SimulatedDatabase.ExportedRecord(key, record))
+                .toList());
   }
 
   /**
@@ -185,24 +207,33 @@ public final class AbsenceSimulation {
         away.forEach(this::checkDeleted);
       }
     }
-    world.operators.forEach(operator -> operator.database.delete(DELETED::equals));
+    if (!world.chain.view().migration().isRunning()) {
+      away.stream().filter(this::holdsShard).forEach(slot -> awaitCatchUp(slot, 0));
+    }
+    world.operators.forEach(operator ->
+        operator.database.delete(
+            key -> DELETED.contains(key) || key.equals(MapHeader.keyOf(LARGE_MAP))));
   }
 
   private void checkDeleted(int slot) {
     if (outages.isOn(slot)
-        && world
-            .chain
-            .keyspacesInUse()
-            .getFirst()
-            .replicas(ShardId.of(DELETED.key()))
-            .contains(slot)
+        && holdsShard(slot)
         && database(slot).gc.status().isCaughtUp()
-        && database(slot).export(DELETED::equals).stream()
+        && database(slot).export(DELETED::contains).stream()
             .anyMatch(row -> row.record().isLive(world.clocks.unixSeconds()))) {
       throw new SimulationException(
           Guarantee.REPLICAS_CATCH_UP,
           "operator %d has caught up, but holds a deleted value".formatted(slot));
     }
+  }
+
+  private boolean holdsShard(int slot) {
+    return world
+        .chain
+        .keyspacesInUse()
+        .getFirst()
+        .replicas(ShardId.of(LARGE_MAP.key()))
+        .contains(slot);
   }
 
   private SimulationReport verify() {

@@ -2,6 +2,7 @@ package network.wcn.simulator.bug;
 
 import java.util.List;
 import network.wcn.simulator.AbsenceSimulation;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.World;
 
 /** Lists the {@link SeededBugs} that only show after a replica was away for a long time. */
@@ -32,6 +33,14 @@ final class AbsenceBugs {
               "RepairSession",
               ".orElse(OldValues.isPastTombstoneTtl(",
               ".orElse(!neighbours.isMigrating() && OldValues.isPastTombstoneTtl("),
+          bug(
+                  "anOverloadedPeerIsTakenForTheReference",
+                  23,
+                  "RepairReply",
+                  "releases.finalized().isPresent()",
+                  "false")
+              .under(Hazard.UNANSWERED_REPAIRS),
+          bug("aHiddenFieldIsNotRepaired", 4, "FieldRepair", "!clearedAt.isNone()", "false"),
           bug(
               "nobodyIsEverGivenUp",
               2,

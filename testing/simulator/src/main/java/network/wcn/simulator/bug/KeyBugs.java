@@ -114,6 +114,13 @@ final class KeyBugs {
                   "isChosen")
               .in(THREE_REPLICAS),
           bug(
+                  "aWrongClockShortensTtls",
+                  0,
+                  "ReplicaTime",
+                  "clock > coordinatorUnixMillis - MAX_BEHIND_MILLIS",
+                  "true")
+              .under(Hazard.WRONG_DATABASE_CLOCK),
+          bug(
               "aStaleReplicaDecidesThatNothingChanges",
               1,
               "KeyUpdater",

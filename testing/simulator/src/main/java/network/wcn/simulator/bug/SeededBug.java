@@ -103,7 +103,11 @@ record SeededBug(
       case COMPARE_AND_SET -> CompareAndSetSimulation.run(seed, settings, Conditions.NONE);
       case WITH_CLOCK_JUMPS -> ClockSimulation.run(seed, settings, Conditions.NONE);
       case WITH_LIAR -> VerifiedSimulation.run(seed, settings);
-      case WITH_ABSENCES -> AbsenceSimulation.run(seed, settings, Conditions.NONE);
+      case WITH_ABSENCES ->
+          AbsenceSimulation.run(
+              seed,
+              settings,
+              hazards.isEmpty() ? Conditions.NONE : Conditions.ofCommands(seed, hazards));
       case COMBINED -> CombinedSimulation.run(seed, settings, Conditions.NONE);
       case KEYS -> KeySimulation.run(seed, settings, Conditions.ofCommands(seed, hazards));
       case MIXED ->

@@ -21,6 +21,8 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.quorum.NearestRead;
+import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.Thresholds;
 import network.wcn.simulator.world.Clocks;
 import network.wcn.simulator.world.SimulatedClient;
@@ -47,6 +49,7 @@ final class Application implements NetworkTime {
   private final SimulatedClient connections;
   private final WriteClock writeClock;
   private final UpdateQueues updates;
+  private final Duration defaultTtl;
   private boolean hasAtomicKeys;
   private boolean hasHeaderTtls;
   private long nextRefreshNanos;
@@ -66,6 +69,8 @@ final class Application implements NetworkTime {
     this.hasAtomicKeys = world.chain.hasAtomicKeys();
     this.hasHeaderTtls = world.chain.isFinalized();
     this.nextRefreshNanos = random.nextLong(REFRESH_NANOS);
+    this.defaultTtl =
+        world.hasDefaultTtls() ? world.maxTtl.minusDays(random.nextInt(10)) : world.maxTtl;
     this.writeClock = new WriteClock(this, random);
     Thresholds thresholds = world.conditions.thresholds();
     this.updates =
@@ -133,6 +138,7 @@ final class Application implements NetworkTime {
           onReading.accept(unixMillis());
           return unixMillis();
         },
+        defaultTtl,
         hasLinearizableStrings);
   }
 
@@ -167,6 +173,7 @@ final class Application implements NetworkTime {
 
   private CompletableFuture<Answer> send(Operation operation, boolean isGuess) {
     CompletableFuture<Answer> outcome = new CompletableFuture<>();
+    long sentUnixNanos = world.clocks.unixNanos();
     connections.runWithOutcome(
         operation,
         isGuess,
@@ -174,6 +181,9 @@ final class Application implements NetworkTime {
             threads.start(() -> {
               switch (result) {
                 case ClientResult.Answered(Answer answer) -> {
+                  if (!isGuess && answer instanceof Answer.Snapshot(var snapshot)) {
+                    checkTime(snapshot.unixMillis(), sentUnixNanos);
+                  }
                   writeClock.observe(operation, answer);
                   outcome.complete(answer);
                 }
@@ -189,6 +199,16 @@ final class Application implements NetworkTime {
               }
             }));
     return outcome;
+  }
+
+  /** The model lets TTLs count from the time of any read, so that time must be right. */
+  private void checkTime(long readUnixMillis, long sentUnixNanos) {
+    long earlyMillis = (sentUnixNanos - world.clocks.maxSkewNanos()) / World.MILLI - readUnixMillis;
+    if (world.kind == World.Kind.KEYS && earlyMillis > 0) {
+      throw new SimulationException(
+          Guarantee.COMMANDS_MATCH_THE_MODEL,
+          "the time of a read is " + earlyMillis + " ms too early");
+    }
   }
 
   long unixMillis() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.client.internal.Futures;
+import network.wcn.domain.operation.Operation;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
@@ -147,7 +148,12 @@ public final class CommandWorkload {
             new TestedKey(
                 world,
                 SimulatedChain.NAMESPACES.get(allKeys.size()),
-                KeyUse.draw(ofKey, hasAtomicKeys, allowsTtls));
+                KeyUse.draw(
+                    ofKey,
+                    hasAtomicKeys,
+                    allowsTtls,
+                    world.kind == World.Kind.KEYS
+                        && world.conditions.has(Hazard.ABANDONED_WRITES)));
         allKeys.add(key);
         if (i == keys.size()) {
           keys.add(key);
@@ -192,8 +198,12 @@ public final class CommandWorkload {
   }
 
   private boolean run(Application application, TestedKey key, Step step) {
-    boolean isAnswered =
-        key.run(application, key.gatewayOf(application), step, Guarantee.COMMANDS_MATCH_THE_MODEL);
+    Gateway gateway =
+        step.kind() == Step.Kind.ABANDONED_WRITE
+            ? key.gatewayOn(
+                application, write -> Copies.abandon(world, (Operation.Write) write, random))
+            : key.gatewayOf(application);
+    boolean isAnswered = key.run(application, gateway, step, Guarantee.COMMANDS_MATCH_THE_MODEL);
     answered += isAnswered ? 1 : 0;
     failed += isAnswered ? 0 : 1;
     return isAnswered;
@@ -257,6 +267,7 @@ public final class CommandWorkload {
     }
     keys.forEach(TestedKey::check);
     Copies.checkPurged(world);
+
     return new SimulationReport(
         others.answered() + answered,
         others.failed() + failed,

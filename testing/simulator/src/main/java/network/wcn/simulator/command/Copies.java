@@ -5,8 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import network.wcn.client.internal.Failures;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.MissingShards;
@@ -15,11 +19,13 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.paxos.KeyReads;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -33,7 +39,7 @@ import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedStore;
 import network.wcn.simulator.world.World;
 
-/** Answers reads from one copy of the data, without the other replicas and without repairing it. */
+/** Uses one copy of the data, without the other replicas and without repairing it. */
 final class Copies {
   /** By the database's GC clock. */
   private static final long MAX_PURGE_DELAY_SECONDS = 86_400;
@@ -70,14 +76,39 @@ final class Copies {
     for (int slot : view.primary().replicas(ShardId.of(Gateway.KEY)).slots()) {
       SimulatedStore store = world.operator(slot).database.store;
       for (Namespace namespace : SimulatedChain.NAMESPACES) {
-        MapState map = MapState.read(store, new MapKey(namespace, Gateway.KEY));
-        if (map.hidesFieldsFrom().orElse(Long.MAX_VALUE)
-            < world.operator(slot).database.gcUnixSeconds() - MAX_PURGE_DELAY_SECONDS) {
+        MapKey key = new MapKey(namespace, Gateway.KEY);
+        MapState map = MapState.read(store, key);
+        boolean hasMissedPurge =
+            map.purge() == MapState.Purge.DONE
+                && Generator.FIELDS.stream()
+                    .flatMap(name -> store.read(key.field(Bytes.utf8(name))).stream())
+                    .anyMatch(field ->
+                        field.isLive(world.clocks.unixSeconds())
+                            && !field.header().version().isAfter(map.header().clearedAt()));
+        if (hasMissedPurge
+            || map.hidesFieldsFrom().orElse(Long.MAX_VALUE)
+                < world.operator(slot).database.gcUnixSeconds() - MAX_PURGE_DELAY_SECONDS) {
           throw new SimulationException(
               Guarantee.EACH_REPLICA_IS_COMPLETE, "operator " + slot + " has not purged " + map);
         }
       }
     }
+  }
+
+  /** Delivers a write to one replica, and fails as if its coordinator had crashed then. */
+  static CompletableFuture<Answer> abandon(
+      World world, Operation.Write write, SplittableRandom random) {
+    List<Integer> slots =
+        world.chain.keyspacesInUse().getFirst().replicas(ShardId.of(Gateway.KEY)).slots();
+    int slot = slots.get(random.nextInt(slots.size()));
+    world.trace(() -> "only operator " + slot + " gets the next write");
+    SimulatedDatabase database = world.operator(slot).database;
+    if (database.isUp()) {
+      database.serve(StorageRequest.ofClient(write), _ -> {});
+    }
+    return CompletableFuture.failedFuture(
+        Failures.unknownOutcome(
+            new AttemptFailure.Refused(Refusal.network("the coordinator has crashed")), 1));
   }
 
   private static SimulatedStore backUpAndRestore(World world, ClusterView view) {

@@ -56,7 +56,11 @@ final class Gateway {
   /** The commands that have had a reply which is no error. */
   final Set<String> answeredCommands = new TreeSet<>();
 
-  Gateway(Records records, LongSupplier unixMillis, boolean hasLinearizableStrings) {
+  Gateway(
+      Records records,
+      LongSupplier unixMillis,
+      Duration defaultTtl,
+      boolean hasLinearizableStrings) {
     this.records = records;
     this.stores =
         allowsNonAtomic ->
@@ -64,7 +68,7 @@ final class Gateway {
                 records,
                 () -> Instant.ofEpochMilli(unixMillis.getAsLong()),
                 new Store.Options(
-                    records.maxTtl(),
+                    defaultTtl,
                     /* shortensTtls= */ false,
                     allowsNonAtomic,
                     /* separatesTypes= */ false,

@@ -4,10 +4,12 @@ import static network.wcn.simulator.command.Gateway.KEY;
 import static network.wcn.simulator.spec.KeyModel.NIL;
 import static network.wcn.simulator.spec.KeyModel.OK;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import network.wcn.client.Change;
 import network.wcn.client.OperationException;
@@ -18,8 +20,10 @@ import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.operation.LiveRecord;
 
-/** The operations of the Java client, on keys without TTLs. */
+/** The operations of the Java client. It writes only keys without TTLs. */
 final class JavaSteps {
+  private static final int PLAIN_READ_COUNT = 3;
+
   private JavaSteps() {}
 
   static Step ofString(Generator generator) {
@@ -51,10 +55,14 @@ final class JavaSteps {
   }
 
   static Step ofMap(Generator generator, boolean hasAtomicKeys) {
+    return ofMap(generator, hasAtomicKeys ? 9 : 6);
+  }
+
+  private static Step ofMap(Generator generator, int choiceCount) {
     String name = generator.oneOf(Generator.FIELDS);
     Bytes field = Bytes.utf8(name);
     String value = generator.fill("value").getFirst();
-    return switch (generator.below(hasAtomicKeys ? 9 : 6)) {
+    return switch (generator.below(choiceCount)) {
       case 0 ->
           step("HGET key " + name, Step.Kind.PLAIN_READ, records -> text(records.hget(KEY, field)));
       case 1 ->
@@ -70,10 +78,10 @@ final class JavaSteps {
               "HGETDEL key FIELDS 1 " + name,
               Step.Kind.ATOMIC_WRITE,
               records -> List.of(swap(records.at(KEY, field), Change.DELETE)).toString());
-      case 6 -> update("DEL key", JavaSteps::delete);
+      case 6 -> update("DEL key", (map, _) -> delete(map));
       case 7 -> {
         List<String> pairs = generator.fill("pairs");
-        yield update("HMSET key " + String.join(" ", pairs), map -> setAll(map, pairs));
+        yield update("HMSET key " + String.join(" ", pairs), (map, ttl) -> setAll(map, pairs, ttl));
       }
       default ->
           step(
@@ -85,6 +93,26 @@ final class JavaSteps {
                       .read(key ->
                           key.map().names().stream().map(Bytes::toUtf8).toList().toString()));
     };
+  }
+
+  /** Returns a plain read of a hash, which is well defined even if the hash has a TTL. */
+  static Step plainReadOfMap(Generator generator) {
+    return ofMap(generator, PLAIN_READ_COUNT);
+  }
+
+  static Step abandonedWrite(Generator generator) {
+    String name = generator.oneOf(Generator.FIELDS);
+    Bytes field = Bytes.utf8(name);
+    String value = generator.fill("value").getFirst();
+    return generator.below(4) == 0
+        ? step(
+            "HMSET key %s %s".formatted(name, value),
+            Step.Kind.ABANDONED_WRITE,
+            records -> done(() -> records.hset(KEY, field, Bytes.utf8(value), records.maxTtl())))
+        : step(
+            "HDEL key " + name,
+            Step.Kind.ABANDONED_WRITE,
+            records -> done(() -> records.hdel(KEY, field)));
   }
 
   /** Changes a record by compare-and-set, and returns its old value. */
@@ -106,18 +134,18 @@ final class JavaSteps {
     return number(existed);
   }
 
-  private static String setAll(MapDraft map, List<String> pairs) {
+  private static String setAll(MapDraft map, List<String> pairs, Duration ttl) {
     for (int i = 0; i < pairs.size(); i += 2) {
-      map.field(pairs.get(i)).set(Bytes.utf8(pairs.get(i + 1)), Records.UNLIMITED);
+      map.field(pairs.get(i)).set(Bytes.utf8(pairs.get(i + 1)), ttl);
     }
     return OK;
   }
 
-  private static Step update(String command, Function<MapDraft, String> change) {
+  private static Step update(String command, BiFunction<MapDraft, Duration, String> change) {
     return step(
         command,
         Step.Kind.ATOMIC_WRITE,
-        records -> records.key(KEY).update(key -> change.apply(key.map())));
+        records -> records.key(KEY).update(key -> change.apply(key.map(), records.maxTtl())));
   }
 
   private static Step step(String command, Step.Kind kind, Function<Records, String> operation) {

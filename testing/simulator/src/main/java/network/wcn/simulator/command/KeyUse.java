@@ -13,8 +13,8 @@ import network.wcn.simulator.spec.KeyType;
  * @param type {@link KeyType#NONE} if the key changes its type
  * @param hasFieldTtls whether fields get TTLs of their own. Without atomic keys, these cannot be
  *     told from the TTL of the hash
- * @param hasJavaClients whether the Java client works on the key too. Such a key has no TTLs,
- *     because plain writes ignore the TTL of a map
+ * @param hasJavaClients whether the Java client writes the key too. Such a key has no TTLs, because
+ *     plain writes ignore the TTL of a map
  * @param templates the commands, which are equally likely
  */
 record KeyUse(
@@ -22,6 +22,7 @@ record KeyUse(
     boolean hasTtls,
     boolean hasFieldTtls,
     boolean hasJavaClients,
+    boolean hasAbandonedWrites,
     boolean hasLinearizableStrings,
     Generator.Ttls ttls,
     List<Template> templates) {
@@ -44,11 +45,17 @@ record KeyUse(
    */
   record Features(boolean hasAtomicKeys, boolean fitsOneStep) {}
 
-  static KeyUse draw(SplittableRandom random, boolean hasAtomicKeys, boolean allowsTtls) {
+  static KeyUse draw(
+      SplittableRandom random,
+      boolean hasAtomicKeys,
+      boolean allowsTtls,
+      boolean allowsAbandonedWrites) {
     // Without atomic keys there are no sets, and a string does not replace a hash.
     KeyType type = TYPES.get(random.nextInt(hasAtomicKeys ? TYPES.size() : TYPES.size() - 2));
+    boolean hasAbandonedWrites = allowsAbandonedWrites && hasAtomicKeys && type == KeyType.HASH;
     boolean hasJavaClients =
-        (type == KeyType.HASH || type == KeyType.STRING) && random.nextInt(4) == 0;
+        hasAbandonedWrites
+            || ((type == KeyType.HASH || type == KeyType.STRING) && random.nextInt(4) == 0);
     boolean hasTtls = allowsTtls && !hasJavaClients;
     boolean hasFieldTtls = hasTtls && hasAtomicKeys;
     boolean hasLinearizableStrings =
@@ -74,6 +81,7 @@ record KeyUse(
         hasTtls,
         hasFieldTtls,
         hasJavaClients,
+        hasAbandonedWrites,
         hasLinearizableStrings,
         hasAtomicKeys ? Generator.Ttls.draw(random) : Generator.Ttls.WITHOUT_ATOMIC_KEYS,
         templates);
@@ -88,6 +96,9 @@ record KeyUse(
   }
 
   Step drawStep(Generator generator, Features features) {
+    if (hasAbandonedWrites && generator.below(8) == 0) {
+      return JavaSteps.abandonedWrite(generator);
+    }
     if (hasJavaClients && generator.below(3) > 0) {
       return type == KeyType.STRING
           ? JavaSteps.ofString(generator)
@@ -111,6 +122,8 @@ record KeyUse(
       return RedisSteps.withPreamble(command, kind, generator);
     } else if (route < 20) {
       return RedisSteps.listing(generator.fill("KEYS|SCAN|DBSIZE|FLUSHDB|FLUSHALL").getFirst());
+    } else if (route >= 88 && features.hasAtomicKeys && type == KeyType.HASH) {
+      return JavaSteps.plainReadOfMap(generator);
     }
     return route == 20 ? RedisSteps.renaming() : RedisSteps.single(command, kind);
   }

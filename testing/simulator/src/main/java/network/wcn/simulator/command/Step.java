@@ -23,7 +23,13 @@ record Step(
      * A write that is ordered by its writer's clock, or is several steps. It behaves as in Redis
      * only while nothing else happens to the key, and a failure can leave a part of it.
      */
-    PLAIN_WRITE(Order.LINEARIZABLE);
+    PLAIN_WRITE(Order.LINEARIZABLE),
+
+    /**
+     * A plain write of one record that fails after reaching one replica. It may take effect at any
+     * later time.
+     */
+    ABANDONED_WRITE(Order.LINEARIZABLE);
 
     final Order order;
 
@@ -32,7 +38,7 @@ record Step(
     }
 
     boolean writes() {
-      return this == ATOMIC_WRITE || this == PLAIN_WRITE;
+      return this == ATOMIC_WRITE || this == PLAIN_WRITE || this == ABANDONED_WRITE;
     }
   }
 

@@ -28,6 +28,8 @@ final class TestedKey {
 
   private static final int MAX_UNKNOWN = 4;
 
+  private static final int MAX_ABANDONED = 2;
+
   /** An update with an unknown outcome stays atomic only if its key is used within the hour. */
   private static final long MAX_UNKNOWN_NANOS = 1_800 * World.SECOND;
 
@@ -149,6 +151,9 @@ final class TestedKey {
     if (isRetired() || isPlainWriteRunning || running >= MAX_RUNNING) {
       return false;
     }
+    if (step.kind() == Step.Kind.ABANDONED_WRITE) {
+      return unknown.size() < MAX_ABANDONED;
+    }
     return step.kind() != Step.Kind.PLAIN_WRITE
         || (running == 0
             && unknown.isEmpty()
@@ -197,6 +202,7 @@ final class TestedKey {
     // The client settles its earlier updates before it uses the key again, unless disks are full.
     for (Attempt open : List.copyOf(unknown)) {
       if (attempt.step.kind() == Step.Kind.ATOMIC_WRITE
+          && open.isAtomic()
           && open.application == attempt.application
           && open.failedAt < attempt.begin
           && world.operators.stream().allMatch(operator -> operator.database.hasRoom())) {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.DiskBudget;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedNode;
@@ -32,6 +33,8 @@ public final class Faults {
     PARTITION,
     WRONG_CLOCKS
   }
+
+  private static final long QUORUM_SHIFT_NANOS = 400 * World.MILLI;
 
   private final World world;
   private final SplittableRandom random;
@@ -65,6 +68,34 @@ public final class Faults {
                 : () -> injectFault(victim, kind, durationNanos));
       }
       atNanos += random.nextLong(World.SECOND / 5, 3 * World.SECOND / 2);
+    }
+    if (world.kind == World.Kind.KEYS && hasOtherCopies()) {
+      if (world.conditions.has(Hazard.WRONG_DATABASE_CLOCK)) {
+        misadjustDatabaseClock();
+      }
+      if (world.conditions.has(Hazard.SHIFTING_QUORUMS)) {
+        shiftQuorumsFor(lengthNanos);
+      }
+    }
+  }
+
+  private void misadjustDatabaseClock() {
+    int victim = random.nextInt(world.operators.size());
+    long seconds = (random.nextBoolean() ? 1 : -1) * (long) Math.pow(10, random.nextDouble(2, 6));
+    if (world.takesStep()) {
+      world.trace(() -> "the clock of database %d is off by %d s".formatted(victim, seconds));
+      setClocks(0, 0);
+      world.operator(victim).database.clock.setAhead(seconds * World.SECOND);
+    }
+  }
+
+  private void shiftQuorumsFor(long lengthNanos) {
+    for (long atNanos = 0; atNanos < lengthNanos; atNanos += QUORUM_SHIFT_NANOS) {
+      int victim = random.nextInt(world.operators.size());
+      if (world.takesStep()) {
+        world.after(
+            atNanos, () -> injectFault(victim, Kind.DATABASE_CRASH, QUORUM_SHIFT_NANOS - 1));
+      }
     }
   }
 

@@ -26,7 +26,24 @@ public enum Hazard {
   /** A machine is suspended, and its monotonic clock stands still. */
   SUSPENDED_MACHINES(/* isKnownToFail= */ false),
   /** Clients change the TTLs of records that replicas of the reference hold. */
-  TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ false);
+  TTL_CHANGES_BESIDE_REFERENCE(/* isKnownToFail= */ false),
+
+  /** While commands run under random faults, one database's clock is wrong by minutes or days. */
+  WRONG_DATABASE_CLOCK(/* isKnownToFail= */ false),
+
+  /** Commands under random faults have a maximum TTL, and each gateway has its own default TTL. */
+  DEFAULT_TTLS(/* isKnownToFail= */ false),
+
+  /** Under random faults, another database is down several times a second, so that all differ. */
+  SHIFTING_QUORUMS(/* isKnownToFail= */ false),
+
+  /** Under random faults, some plain writes of fields fail after reaching one replica. */
+  ABANDONED_WRITES(/* isKnownToFail= */ false),
+
+  /**
+   * In a finalized network, an absent replica ends repair calls without a reply, as under overload.
+   */
+  UNANSWERED_REPAIRS(/* isKnownToFail= */ false);
 
   private final boolean isKnownToFail;
 

@@ -329,7 +329,7 @@ public final class SimulatedDatabase {
     }
   }
 
-  void serve(StorageRequest request, Consumer<StorageResponse> answer) {
+  public void serve(StorageRequest request, Consumer<StorageResponse> answer) {
     request
         .keyspaceVersion()
         .ifPresent(version -> replica = replica.on(new ReplicaEvent.RequestReceived(version)));

@@ -20,6 +20,7 @@ import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairRights;
 import network.wcn.domain.repair.RepairSession;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.simulator.run.Hazard;
 
 /**
  * Runs an operator's {@link RepairDriver} on one of its nodes, with the production page sizes for
@@ -193,6 +194,17 @@ final class SimulatedFullRepair {
   }
 
   private boolean isReachable(int other) {
+    return answers(other) || seemsOverloaded(other);
+  }
+
+  private boolean seemsOverloaded(int other) {
+    return world.conditions.has(Hazard.UNANSWERED_REPAIRS)
+        && world.kind == World.Kind.WITH_ABSENCES
+        && node.view().releases().finalized().isPresent()
+        && !answers(other);
+  }
+
+  private boolean answers(int other) {
     return world.network.canCall(slot, other) && servingNode(other).isPresent();
   }
 
@@ -210,6 +222,9 @@ final class SimulatedFullRepair {
     }
     if (other == slot) {
       return node.database().gc.serve(request, leaseClock);
+    }
+    if (seemsOverloaded(other)) {
+      return new RepairReply.Unsupported().under(node.view().releases());
     }
     SimulatedNode peerNode = servingNode(other).orElseThrow();
     return RepairRights.refusal(

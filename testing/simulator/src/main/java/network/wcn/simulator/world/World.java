@@ -142,6 +142,7 @@ public final class World {
             : Optional.empty();
     boolean limitsTtl =
         kind == Kind.MIXED
+            || hasDefaultTtls()
             || (kind == Kind.COMPARE_AND_SET && (scenario.isMixed() || seed % 4 == 3));
     this.maxTtl = limitsTtl ? TimeToLive.MAX : TimeToLive.UNLIMITED;
     this.endsWithMistake =
@@ -167,6 +168,11 @@ public final class World {
         repairs.add(new SimulatedFullRepair(this, slot));
       }
     }
+  }
+
+  /** Other kinds of run last longer than a default TTL, which the model of a key does not know. */
+  public boolean hasDefaultTtls() {
+    return kind == Kind.KEYS && conditions.has(Hazard.DEFAULT_TTLS);
   }
 
   public boolean hasFullRepair() {

@@ -40,6 +40,7 @@ class GeneratedCommandsTest {
         /* hasTtls= */ true,
         /* hasFieldTtls= */ true,
         /* hasJavaClients= */ false,
+        /* hasAbandonedWrites= */ false,
         /* hasLinearizableStrings= */ true,
         Generator.Ttls.draw(random),
         Template.ALL.stream()

@@ -77,7 +77,12 @@ class KeyModelTest {
     try (Valkey valkey = new Valkey(directory)) {
       long now = System.currentTimeMillis();
       while (answers.size() < 10_000) {
-        KeyUse use = KeyUse.draw(random, /* hasAtomicKeys= */ true, /* allowsTtls= */ true);
+        KeyUse use =
+            KeyUse.draw(
+                random,
+                /* hasAtomicKeys= */ true,
+                /* allowsTtls= */ true,
+                /* allowsAbandonedWrites= */ false);
         for (int i = 0; i < COMMANDS_OF_ONE_USE; i++) {
           Generator generator = new Generator(random, now, TTLS);
           List<String> command =
