@@ -106,8 +106,9 @@ public final class DatabaseGc {
               .withGcHorizonAtLeast(wallSeconds)
               .withHistory(state.history().map(RepairHistory::afterLoss));
     }
+    boolean hasRecentWrite = Math.abs(wallSeconds - newestWriteSeconds) <= Retention.LEEWAY_SECONDS;
     // Count the time without a check-in only while writes arrive.
-    if (Math.abs(wallSeconds - newestWriteSeconds) <= Retention.LEEWAY_SECONDS) {
+    if (hasRecentWrite) {
       // The time in which the process was suspended does not count.
       secondsWithoutCheckIn += Math.min(elapsed, LEASE_SECONDS);
     }
@@ -115,7 +116,7 @@ public final class DatabaseGc {
       hasRepairingNodes = false;
       state = state.withHistory(Optional.empty());
     }
-    state = state.advance(elapsed, wallSeconds);
+    state = state.advance(elapsed, wallSeconds, hasRecentWrite);
     long expirySeconds = state.clock().expirySeconds(wallSeconds, newestWriteSeconds);
     // Purge no tombstone until nodes have reported a history. Purge none during a rebuild either:
     // it copies tombstones that its sources are keeping for an absent replica.

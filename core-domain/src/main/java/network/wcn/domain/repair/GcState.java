@@ -56,11 +56,17 @@ public record GcState(
    * Returns the state after some more running time.
    *
    * <p>The GC horizon is capped at a day from now, which already covers every tombstone that
-   * exists. A later horizon can only come from a clock that was ahead.
+   * exists. A later horizon comes from a clock that was ahead, unless the clock is behind now. Only
+   * a write can tell, because the GC clock also follows a wrong clock in the end.
+   *
+   * @param hasRecentWrite whether the version of the newest write confirms the wall clock
    */
-  GcState advance(long elapsedSeconds, long wallSeconds) {
+  GcState advance(long elapsedSeconds, long wallSeconds, boolean hasRecentWrite) {
     GcClock next = clock.advance(elapsedSeconds, wallSeconds, isOnlyReplica());
-    long maxHorizon = Math.max(next.unixSeconds(), wallSeconds) + Retention.TOMBSTONE_TTL_SECONDS;
+    long maxHorizon =
+        hasRecentWrite
+            ? Math.max(next.unixSeconds(), wallSeconds) + Retention.TOMBSTONE_TTL_SECONDS
+            : gcHorizonSeconds;
     return new GcState(next, expiredBySeconds, Math.min(gcHorizonSeconds, maxHorizon), history);
   }
 

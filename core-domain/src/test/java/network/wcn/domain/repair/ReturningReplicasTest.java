@@ -8,6 +8,8 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica that has caught up answers nearest reads alone, so it must hold no deleted value. */
 class ReturningReplicasTest {
@@ -34,6 +36,23 @@ class ReturningReplicasTest {
 
     assertThat(network.c.records).isEmpty();
     assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {12, 14})
+  void aReplicaWhoseClockWasBehindForHoursCopiesNoDeletedValue(int hours) {
+    ThreeReplicas network = new ThreeReplicas();
+    network.write(KEY, network.value());
+    network.settle();
+    network.c.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(8);
+    network.a.runWithClockBehind(365 * ThreeReplicas.DAY, hours * 3_600L);
+
+    network.c.restart();
+    network.passSeconds(40);
+
+    assertThat(network.all).allMatch(member -> member.records.isEmpty());
   }
 
   @Test

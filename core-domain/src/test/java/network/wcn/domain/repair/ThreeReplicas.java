@@ -166,6 +166,15 @@ final class ThreeReplicas {
       isUp = true;
     }
 
+    /** Runs the database with a clock so far behind that it refuses all writes and repairs. */
+    void runWithClockBehind(long errorSeconds, long seconds) {
+      long newestWriteSeconds = now;
+      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health);
+      now += seconds;
+      uptime += seconds;
+      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health);
+    }
+
     private void runOneSecond() {
       GcCutoff cutoff = gc.tick(++uptime, now, now, health);
       origin = gc.renewed(origin, now);
