@@ -46,7 +46,8 @@ import network.wcn.domain.replication.paxos.ScannedFields;
  * <p>Once a quorum has promised, it takes these steps:
  *
  * <ol>
- *   <li>If the latest log has writes that a quorum may lack, it commits them and starts over.
+ *   <li>If the latest log has writes that a quorum may lack, it commits them and starts over. It
+ *       also starts over if a promise may be older than their commit.
  *   <li>It completes or cancels (<em>settles</em>) any unfinished compare-and-set of the selected
  *       records.
  *   <li>It reads whatever the replicas may disagree on, with the rules of plain reads.
@@ -93,6 +94,9 @@ final class KeyCoordination extends Proposer {
 
   /** The last ballot with which this coordinator has committed an update. */
   private RecordVersion committedBallot = RecordVersion.NONE;
+
+  /** The ballot of a log without writes that an earlier round of promises has shown. */
+  private RecordVersion seenBallot = RecordVersion.NONE;
 
   /** Whether the task has needed a scan, or pages of a map with many deleted fields. */
   private boolean isSlow;
@@ -273,6 +277,9 @@ final class KeyCoordination extends Proposer {
           });
     } else if (needsTurn()) {
       claimTurn(log, votes);
+    } else if (log.writes().isEmpty() && mayPredateCommit(votes)) {
+      seenBallot = ballotIn(votes.highestAccepted());
+      repeatPrepare();
     } else {
       settleRecordLogs(withoutOwnTurn(log), votes, promises);
     }
@@ -335,6 +342,21 @@ final class KeyCoordination extends Proposer {
             .allMatch(promise ->
                 promise.holds() == LogStatus.Holds.ALL
                     && ballotIn(promise.vote().accepted()).equals(highestBallot));
+  }
+
+  /**
+   * Returns whether a view may be older than the commit of the writes that the latest log has
+   * dropped. A replica stores a commit even after it has promised a higher ballot. If the other
+   * replicas have missed that commit, all views agree, and all lack the writes.
+   *
+   * <p>A view is recent enough if its replica had the latest log, or if this coordinator knew of
+   * that log before it asked.
+   */
+  private boolean mayPredateCommit(BallotRound votes) {
+    RecordVersion highestBallot = ballotIn(votes.highestAccepted());
+    return !highestBallot.equals(seenBallot)
+        && votes.granted().values().stream()
+            .anyMatch(vote -> !ballotIn(vote.accepted()).equals(highestBallot));
   }
 
   private static RecordVersion ballotIn(Optional<StoredRecord> state) {

@@ -445,6 +445,12 @@ abstract sealed class Proposer extends ParentCoordination
     ballotCount = 0;
   }
 
+  /** Like {@link #prepareAgain}, but does not count towards the limit of ballots. */
+  final void repeatPrepare() {
+    ballotCount--;
+    prepareAgain();
+  }
+
   /** Starts over at once, with the next ballot. */
   final void prepareAgain() {
     retryAbove(ballot(), Duration.ZERO);
