@@ -79,6 +79,24 @@ public record KeyAcceptor(
     };
   }
 
+  /**
+   * Dates a promise by the time at which it is stored. Until then, a read sees no open ballot, and
+   * may report a record as expired. An update with an earlier time could still renew that record.
+   */
+  @Override
+  public StorageResponse onceStored(StorageResponse decided, long storedUnixMillis) {
+    return decided instanceof StorageResponse.Succeeded succeeded
+            && succeeded.metadata().orElse(null) instanceof ReplicaMetadata.KeyPromise promise
+        ? ReplicaMessages.reply(
+            new ReplicaMetadata.KeyPromise(
+                promise.vote(),
+                promise.holds(),
+                promise.view(),
+                promise.recordLogs(),
+                storedUnixMillis))
+        : decided;
+  }
+
   private Optional<Result> rejection(Function<RecordKey, Optional<StoredRecord>> stored) {
     return stored
         .apply(stateKey)

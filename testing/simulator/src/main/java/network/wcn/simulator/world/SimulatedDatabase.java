@@ -371,7 +371,10 @@ public final class SimulatedDatabase {
         decideInNextBatch(update, response -> answer.accept(responseTo(request, response)));
       }
       case ReplicaStep.CommitGuarded(var request, var write) ->
-          decideInNextBatch(write, response -> answer.accept(responseTo(request, response)));
+          decideInNextBatch(
+              write,
+              response ->
+                  answer.accept(responseTo(request, write.onceStored(response, unixMillis()))));
     }
   }
 

@@ -176,7 +176,9 @@ public final class DatabaseService implements RpcService {
           committer.submit(
               write,
               call.deadline(),
-              response -> call.answer(futureVersions.responseTo(request, response)),
+              response ->
+                  call.answer(
+                      futureVersions.responseTo(request, write.onceStored(response, unixMillis()))),
               call::refuse);
     }
   }

@@ -97,6 +97,7 @@ class DatabaseServiceTest {
   private final ReaderThreads readers = new ReaderThreads(2, 16, Ticker.system(), metrics);
   private volatile DiskBudget.Level level = DiskBudget.Level.ALL_WRITES;
   private volatile CompletableFuture<?> sync = CompletableFuture.completedFuture(true);
+  private volatile long clockUnixMillis = NOW_SECONDS * 1_000;
   private final GroupCommitter committer =
       new GroupCommitter(
           store,
@@ -138,7 +139,7 @@ class DatabaseServiceTest {
             Optional::empty),
         new SwitchRouter(Optional::empty, store, readers, committer, metrics),
         RebuildListener.NONE,
-        Samples.CLOCK,
+        () -> clockUnixMillis * 1_000,
         ticker,
         DatabaseService.metricsIn(metrics));
   }
@@ -239,10 +240,34 @@ class DatabaseServiceTest {
     assertEquals(Optional.of(VALUE), draftOf(selection, reading.response()).single().value());
   }
 
+  /** Otherwise its update could renew a key that the read has seen as expired. */
+  @Test
+  void aPromiseIsNotDatedBeforeAReadThatHasOvertakenIt() {
+    KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
+    var prepare =
+        new ReplicaRequest.PrepareKey(
+            selection, VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis);
+    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS);
+    CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
+    sync = slowSync;
+
+    RecordedCall preparing = begin(ReplicaMessages.toWire(prepare, 0));
+    clockUnixMillis = NOW_SECONDS * 1_000 + 200;
+    var seen = metadataOf(ReplicaMetadata.OfKey.class, ask(ReplicaMessages.toWire(read, 0)));
+    slowSync.complete(true);
+
+    var promise = metadataOf(ReplicaMetadata.KeyPromise.class, preparing.response());
+    assertFalse(seen.log().hasOpenBallot());
+    assertEquals(seen.clockUnixMillis(), promise.clockUnixMillis());
+  }
+
+  private static <T> T metadataOf(Class<T> type, StorageResponse response) {
+    return assertInstanceOf(
+        type, assertInstanceOf(StorageResponse.Succeeded.class, response).metadata().orElseThrow());
+  }
+
   private static KeyDraft draftOf(KeySelection selection, StorageResponse response) {
-    ReplicaMetadata metadata =
-        assertInstanceOf(StorageResponse.Succeeded.class, response).metadata().orElseThrow();
-    KeyView view = assertInstanceOf(ReplicaMetadata.OfKey.class, metadata).view();
+    KeyView view = metadataOf(ReplicaMetadata.OfKey.class, response).view();
     return new KeyDraft(
         new LoadedKey(
             selection,
