@@ -33,6 +33,8 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
@@ -63,6 +65,11 @@ class GcServiceTest {
    */
   private Optional<PayloadKind> kindAfterRunning(
       String name, long seconds, Consumer<RestorableStore> prepare) {
+    return kindAfterRunning(name, seconds, prepare, _ -> {});
+  }
+
+  private Optional<PayloadKind> kindAfterRunning(
+      String name, long seconds, Consumer<RestorableStore> prepare, Consumer<GcService> nodes) {
     WallClock clock = () -> wallSeconds.get() * 1_000_000;
     EngineGcTime engineClock = new EngineGcTime(clock);
     StoreEngine engine =
@@ -82,6 +89,7 @@ class GcServiceTest {
               new Readiness(),
               clock,
               () -> runningSeconds.get() * 1_000_000_000);
+      nodes.accept(gc);
       gc.tick();
       runningSeconds.addAndGet(seconds);
       engineClock.confirm(new RecordVersion(wallSeconds.addAndGet(seconds) * 1_000_000));
@@ -179,8 +187,16 @@ class GcServiceTest {
     }
     assertThat(new OriginFile(directory, clock).recentShardCount()).isPositive();
 
-    for (int halfDays = 0; halfDays < 2; halfDays++) {
-      var _ = kindAfterRunning("rocksdb", DAY / 2, _ -> peerIsConfirmedAt(wallSeconds.get()));
+    RepairRequest.CheckIn connectedNode =
+        new RepairRequest.CheckIn(
+            1, /* isConnected= */ true, 0, Optional.empty(), RepairProgress.NONE);
+    for (int hours = 0; hours < 24; hours += 4) {
+      var _ =
+          kindAfterRunning(
+              "rocksdb",
+              4 * 3_600,
+              _ -> peerIsConfirmedAt(wallSeconds.get()),
+              gc -> gc.checkIn(connectedNode));
     }
     assertThat(new OriginFile(directory, clock).recentShardCount()).isZero();
   }
