@@ -59,6 +59,25 @@ public final class SettingsCodec {
     }
   }
 
+  /**
+   * Returns {@code current} with the values of {@code former} that it lacks. A tool that knows only
+   * the reference's settings erases all others.
+   *
+   * @throws MalformedMessageException if either is malformed
+   */
+  public static ContractSettings withErasedValues(
+      ContractSettings current, ContractSettings former) {
+    List<Bytes> values = new ArrayList<>(values(current));
+    List<Bytes> formerValues = values(former);
+    for (int id = PLACEMENTS; id < formerValues.size(); id++) {
+      if (id >= values.size() || values.get(id).isEmpty()) {
+        set(values, id, formerValues.get(id));
+      }
+    }
+    return new ContractSettings(
+        current.maxOperatorDataBytes(), current.minOperators(), extra(values));
+  }
+
   private static ContractSettings encode(NetworkSettings settings, List<Bytes> old) {
     List<Bytes> values = new ArrayList<>(old);
     set(values, 0, bigEndian(millis(settings.eventPropagationLatency()), 4));

@@ -16,43 +16,72 @@ import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.probe.ListedNodes;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.release.Release;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.KeySpaceSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
-/** Finds the placements in use after another tool has overwritten the settings that held them. */
+/**
+ * Restores the settings after another tool has erased the placements in use. That tool has also
+ * erased the finalized release and the key spaces. Nodes keep those only until the view is valid
+ * again, so all are restored together.
+ */
 final class PlacementRestoration {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private PlacementRestoration() {}
 
   /**
-   * Returns the change that restores the placements, from an exported view or else from the nodes.
+   * Returns the change that restores the settings, from an exported view or else from the nodes.
    */
   static Change plan(ContractSession session, Optional<Path> exported) {
     ContractView view = session.view();
     if (keyspacesWithPlacement(view).isEmpty()) {
       throw new CommandException("the network uses no placement, so there is nothing to restore");
     }
-    Map<Integer, Placement> restored =
-        exported.isPresent() ? readFromFile(view, exported.get()) : queryNodes(session);
     NetworkSettings current = session.settings();
+    Restored restored =
+        exported.isPresent() ? readFromFile(view, exported.get()) : queryNodes(session);
     Map<Integer, Placement> placements = new HashMap<>(current.placements());
-    placements.putAll(restored);
+    placements.putAll(restored.placements());
     if (placements.equals(current.placements())) {
       throw new CommandException("the settings hold the right placement; nothing to restore");
     }
+    ContractSettings settings =
+        SettingsCodec.update(
+            restored.settings(),
+            SettingsCodec.decode(restored.settings()).withPlacements(placements));
     JsonObject preview =
         new JsonObject()
-            .put("restored", restored.values().stream().map(NetworkView::json).toList());
+            .put(
+                "restored",
+                restored.placements().values().stream().map(NetworkView::json).toList());
     return new Change(
-        preview.toString(),
+        preview + "\n" + describeOthers(settings),
         preview,
-        new ContractCall.UpdateSettings(
-            SettingsCodec.update(view.settings(), current.withPlacements(placements))));
+        new ContractCall.UpdateSettings(settings));
+  }
+
+  /**
+   * What an earlier view contributes.
+   *
+   * @param placements those that the current view needs
+   * @param settings the current settings, with the values that were erased
+   */
+  private record Restored(Map<Integer, Placement> placements, ContractSettings settings) {}
+
+  /** The owner has to check these, because an exported view may be outdated. */
+  private static String describeOthers(ContractSettings settings) {
+    return "The other erased settings are restored too. Finalized release: %s. Namespaces in key spaces: %d."
+        .formatted(
+            ReleaseSettings.in(settings).finalized().map(Release::toString).orElse("none"),
+            KeySpaceSettings.in(settings).entries().size());
   }
 
   private static List<KeyspaceSpec> keyspacesWithPlacement(ContractView view) {
@@ -61,22 +90,22 @@ final class PlacementRestoration {
         .toList();
   }
 
-  private static Map<Integer, Placement> readFromFile(ContractView view, Path file) {
-    return placements(view, ImportCommand.read(file).view())
+  private static Restored readFromFile(ContractView view, Path file) {
+    return restoredFrom(view, ImportCommand.read(file).view())
         .orElseThrow(() ->
             new CommandException(file + " does not hold the placement of the latest migration"));
   }
 
-  private static Map<Integer, Placement> queryNodes(ContractSession session) {
+  private static Restored queryNodes(ContractSession session) {
     ContractView view = session.view();
     List<Integer> members = view.newestKeyspace().operators().slots();
-    Map<Integer, Map<Integer, Placement>> bySlot = new TreeMap<>();
+    Map<Integer, Restored> bySlot = new TreeMap<>();
     ListedNodes.ask(
             session,
             members,
             (probe, node) -> {
               try {
-                return placements(view, probe.view(node.endpoint(), TIMEOUT))
+                return restoredFrom(view, probe.view(node.endpoint(), TIMEOUT))
                     .map(reported -> Map.entry(node.slot(), reported));
               } catch (LinkException _) {
                 // Skip this node, because only a majority of the operators has to reply.
@@ -94,11 +123,10 @@ final class PlacementRestoration {
   }
 
   /**
-   * Returns the placements that {@code view} needs, taken from {@code other}. Empty unless {@code
-   * other} has the same migration and keyspaces, and holds all of those placements.
+   * Returns what {@code view} lacks, taken from {@code other}. Empty unless {@code other} has the
+   * same migration and keyspaces, and holds all of the placements that they need.
    */
-  private static Optional<Map<Integer, Placement>> placements(
-      ContractView view, ContractView other) {
+  private static Optional<Restored> restoredFrom(ContractView view, ContractView other) {
     if (other.migration().id() != view.migration().id()
         || !other.keyspaces().equals(view.keyspaces())) {
       return Optional.empty();
@@ -111,7 +139,9 @@ final class PlacementRestoration {
           placements.put(keyspace.replicationStrategy(), placement);
         }
       }
-      return Optional.of(placements);
+      return Optional.of(
+          new Restored(
+              placements, SettingsCodec.withErasedValues(view.settings(), other.settings())));
     } catch (MalformedMessageException | IllegalArgumentException _) {
       return Optional.empty();
     }

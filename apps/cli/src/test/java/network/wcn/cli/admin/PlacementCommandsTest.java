@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,15 +18,23 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.cli.ContractFixture;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.api.ClusterMethod;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.NetworkSettings;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
+import network.wcn.wire.onchain.KeySpaceSettings;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -283,6 +292,52 @@ class PlacementCommandsTest {
     network.submit(OWNER, drop);
     assertDone(OWNER, "admin settings restore-placement --yes --from", exported);
     assertEquals(placed, layout());
+  }
+
+  @Test
+  void theFinalizedReleaseAndTheKeySpacesComeBackWithThePlacement() throws IOException {
+    migrate("--replicas 3");
+    Namespace shop = new Namespace(network.view().owner(), 0);
+    ContractSettings full =
+        KeySpaceSettings.appliedTo(
+            ReleaseSettings.appliedTo(
+                network.view().settings(), NetworkReleases.NONE.finalizing(new Release(0, 8, 0))),
+            KeySpaceRegistry.EMPTY
+                .withPending("eu", shop)
+                .withAddress("eu", shop, Bytes.utf8("a")));
+    full = SettingsCodec.update(full, SettingsCodec.decode(full).withMaxTtl(Duration.ofDays(365)));
+    network.submit(OWNER, new ContractCall.UpdateSettings(full));
+    ViewBackup backup = new ViewBackup(OperatorId.parse(network.contract()), network.view());
+    String exported = Files.write(directory.resolve("view"), backup.encode().toArray()).toString();
+    node.keepView();
+    ContractCall drop =
+        new ContractCall.UpdateSettings(SettingsCodec.encode(NetworkSettings.DEFAULTS));
+
+    network.submit(OWNER, drop);
+    assertDone(OWNER, "admin settings restore-placement --yes");
+    assertEquals(full, network.view().settings());
+
+    network.submit(OWNER, drop);
+    assertDone(OWNER, "admin settings restore-placement --yes --from", exported);
+    assertEquals(full, network.view().settings());
+  }
+
+  @Test
+  void settingsThatWereChangedAfterThePlacementWasDroppedStay() {
+    migrate("--replicas 3");
+    assertDone(OWNER, "admin release require 0.8.0 --by 2099-01-01 --yes");
+    node.keepView();
+    network.submit(
+        OWNER, new ContractCall.UpdateSettings(SettingsCodec.encode(NetworkSettings.DEFAULTS)));
+    assertDone(OWNER, "admin settings set --clock-skew-ms 700 --yes");
+    assertDone(OWNER, "admin release require 0.8.0 --by 2099-02-01 --yes");
+    ContractSettings changed = network.view().settings();
+
+    assertDone(OWNER, "admin settings restore-placement --yes");
+
+    ContractSettings restored = network.view().settings();
+    assertEquals(Duration.ofMillis(700), SettingsCodec.decode(restored).clockSkew());
+    assertEquals(ReleaseSettings.in(changed), ReleaseSettings.in(restored));
   }
 
   @Test
