@@ -17,7 +17,8 @@ import java.util.function.Predicate;
  *
  * @param interval from the start of one backup to the start of the next
  * @param kept how many backups are kept, at least 1
- * @param databaseBegunAt when this machine's database was created or forced online
+ * @param databaseBegunAt when this machine's database was last created, restored or forced online,
+ *     or lost writes
  * @see "docs/operate/backup.md"
  */
 public record NetworkBackupPolicy(Duration interval, int kept, Instant databaseBegunAt) {

@@ -4,6 +4,8 @@ import jakarta.inject.Inject;
 import jakarta.inject.Provider;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,6 +37,7 @@ import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
@@ -65,6 +68,7 @@ public final class DatabaseServer {
   private final EngineGcTime gcTime;
   private final Ticker ticker;
   private volatile Optional<DiskSpace> space = Optional.empty();
+  private volatile Optional<MissingShardsFile> missing = Optional.empty();
 
   @Inject
   public DatabaseServer(
@@ -143,6 +147,7 @@ public final class DatabaseServer {
         "wcn_db_finalized_release",
         () -> finalized.releases().finalized().map(Release::number).orElse(0));
     space = Optional.of(parts.store().space());
+    missing = Optional.of(parts.store().missing());
     finalized.restoreMark();
     metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
     parts.gc().tick();
@@ -193,6 +198,17 @@ public final class DatabaseServer {
         .filter(disk -> disk.holds(place))
         .map(DiskSpace::spareBytes)
         .orElse(Long.MAX_VALUE);
+  }
+
+  /**
+   * Returns the latest second in which the database was created or restored, or may have lost
+   * writes in another way; empty until it is open.
+   */
+  public Optional<Instant> latestLoss() {
+    return missing.map(file ->
+        Instant.EPOCH
+            .plus(file.missingShards().since(), ChronoUnit.MICROS)
+            .truncatedTo(ChronoUnit.SECONDS));
   }
 
   private void requireServable() {

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.http.HttpReply;
@@ -49,7 +50,7 @@ public final class BackupSchedule {
 
   private final ScheduleSettings settings;
   private final OperatorId network;
-  private final NetworkBackupPolicy policy;
+  private final Supplier<Instant> databaseBegunAt;
   private final Maker maker;
   private final ToLongFunction<Path> spareBytesAt;
   private final InstantSource clock;
@@ -79,20 +80,21 @@ public final class BackupSchedule {
   /**
    * Creates a schedule without starting it.
    *
-   * @param databaseBegunAt see {@link NetworkBackupPolicy}
+   * @param databaseBegunAt see {@link NetworkBackupPolicy}; it changes if a running database is
+   *     restored
    * @param spareBytesAt returns how many bytes may be written to a directory; {@link
    *     Long#MAX_VALUE} if it is not on the database's disk
    */
   public BackupSchedule(
       ScheduleSettings settings,
       OperatorId network,
-      Instant databaseBegunAt,
+      Supplier<Instant> databaseBegunAt,
       Maker maker,
       ToLongFunction<Path> spareBytesAt,
       InstantSource clock) {
     this.settings = settings;
     this.network = network;
-    this.policy = new NetworkBackupPolicy(settings.interval(), settings.kept(), databaseBegunAt);
+    this.databaseBegunAt = databaseBegunAt;
     this.maker = maker;
     this.spareBytesAt = spareBytesAt;
     this.clock = clock;
@@ -147,8 +149,12 @@ public final class BackupSchedule {
     }
   }
 
+  private NetworkBackupPolicy policy() {
+    return new NetworkBackupPolicy(settings.interval(), settings.kept(), databaseBegunAt.get());
+  }
+
   private List<BackupName> deletableEarly(List<String> files) {
-    return policy.deletableForSpace(verifiedBackupTimes(files)).stream()
+    return policy().deletableForSpace(verifiedBackupTimes(files)).stream()
         .map(time -> new BackupName(network, time))
         .toList();
   }
@@ -196,7 +202,7 @@ public final class BackupSchedule {
                     deletedEarly));
       }
       newestBackupTime = verifiedBackupTimes(store.names()).stream().findFirst();
-      if (policy.isDue(newestBackupTime, clock.instant())) {
+      if (policy().isDue(newestBackupTime, clock.instant())) {
         makeBackup(store);
         prune(store);
       }
@@ -256,7 +262,7 @@ public final class BackupSchedule {
 
   private void prune(BackupStore store) throws IOException {
     List<String> files = store.names();
-    Predicate<Instant> isOutdated = policy.outdated(verifiedBackupTimes(files));
+    Predicate<Instant> isOutdated = policy().outdated(verifiedBackupTimes(files));
     for (String file : files) {
       if (BackupName.of(file)
           .filter(name -> name.network().equals(network) && isOutdated.test(name.begunAt()))

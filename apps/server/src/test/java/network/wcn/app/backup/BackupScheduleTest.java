@@ -34,7 +34,7 @@ class BackupScheduleTest {
     return new BackupSchedule(
         new ScheduleSettings(() -> new FolderStore(folder), Duration.ofDays(1), 2),
         NETWORK,
-        databaseBegunAt,
+        () -> databaseBegunAt,
         (store, name, _) -> {
           store.write(name, out -> out.write(new byte[backupBytes]));
           whileWriting.run();
@@ -93,6 +93,18 @@ class BackupScheduleTest {
     assertEquals(List.of(24L, 0L), hoursAfterChecksAt(0, 24));
     databaseBegunAt = START.plus(Duration.ofHours(30));
     assertEquals(List.of(96L, 72L, 24L, 0L), hoursAfterChecksAt(48, 72, 96));
+  }
+
+  @Test
+  void backupsFromBeforeTheRestoreOfARunningDatabaseStay() throws IOException {
+    assertEquals(List.of(24L, 0L), hoursAfterChecksAt(0, 24));
+    BackupSchedule running = schedule();
+    databaseBegunAt = START.plus(Duration.ofHours(30));
+
+    now = START.plus(Duration.ofDays(2));
+    running.check();
+
+    assertEquals(List.of(48L, 24L, 0L), hoursAfterChecksAt());
   }
 
   @Test

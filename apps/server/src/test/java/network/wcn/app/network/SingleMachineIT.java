@@ -1,6 +1,7 @@
 package network.wcn.app.network;
 
 import static network.wcn.app.network.Commands.wcn;
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,13 +14,17 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import network.wcn.app.backup.BackupName;
 import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
@@ -136,6 +141,40 @@ class SingleMachineIT {
     } finally {
       lifecycle.shutDown();
     }
+  }
+
+  @Test
+  @Timeout(300)
+  void networkBackupsFromBeforeTheRestoreOfADatabaseBackupStay() throws Exception {
+    try (ChildProcess server = start("--single")) {
+      var _ = server.awaitLine(Pattern.compile("holds the only replica"));
+      String _ = wcn("network status --wait --dir %s", folder).done();
+    }
+    String dump =
+        wcn("server --dir %s db backup now --json", folder).json().get("dumpPath").asText();
+    FileTree.remove(folder.resolve("data/db"));
+    String _ = wcn("server --dir %s db backup restore %s", folder, dump).done();
+    BackupName earlier =
+        new BackupName(
+            new NetworkDirectory(folder).read().address(), Instant.now().minus(Duration.ofDays(2)));
+    Files.createFile(backups.resolve(earlier.file()));
+    Files.createFile(backups.resolve(earlier.file() + ".verified"));
+    Files.writeString(
+        folder.resolve("backup.env"), "NETWORK_BACKUP_KEEP=1\nNETWORK_BACKUP_TO=" + backups);
+
+    try (ChildProcess server = start("--single")) {
+      var _ = server.awaitLine(Pattern.compile("The network backup is complete"));
+      await().until(this::hasFinishedPruning);
+    }
+
+    assertThat(backups.resolve(earlier.file())).exists();
+  }
+
+  private boolean hasFinishedPruning() {
+    return HttpPage.getLocal(basePort + 12, "/status/backup", HttpPage.TIMEOUT)
+        .map(page -> page.body().toUtf8())
+        .filter(status -> status.contains("age_seconds") && !status.contains("progress"))
+        .isPresent();
   }
 
   @Test

@@ -85,13 +85,15 @@ final class OptionalServices implements AutoCloseable {
             node.settings().chain().contract(),
             node.contracts().get()::view,
             machine.cipher());
-    return new BackupSchedule(
-        settings,
-        backup.network(),
+    Instant adoptedAt =
         machine
             .databaseIdentity()
             .map(identity -> Instant.ofEpochSecond(identity.adoptedAtUnixSeconds()))
-            .orElseGet(Instant::now),
+            .orElseGet(Instant::now);
+    return new BackupSchedule(
+        settings,
+        backup.network(),
+        () -> database.latestLoss().filter(adoptedAt::isBefore).orElse(adoptedAt),
         backup::writeTo,
         database::spareBytesAt,
         InstantSource.system());
