@@ -16,8 +16,10 @@ import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * Encodes and decodes a database's file {@code GC}: the format number, the {@link GcState}, and the
- * XXH3-64 of both.
+ * Encodes and decodes a database's file {@code GC}. It holds the format (1), five u64, an optional
+ * history as in the protocol, its fetch times, and the big-endian XXH3-64 of all preceding bytes.
+ * The five numbers are the GC clock, the size of a clock jump that is not yet accepted, the running
+ * time since that jump, the expiry time, and the time up to which GC has run.
  *
  * @see "docs/internals/protocol.md#full-repair"
  */

@@ -14,11 +14,14 @@ import network.wcn.port.storage.engine.StoreDirectory;
 
 /**
  * The source and progress of a copy, saved in its target. Our databases keep it in the file {@code
- * IMPORT}, and a database of the reference keeps it in a record.
+ * IMPORT}, and a database of the reference keeps it in a record that clients cannot read.
+ *
+ * <pre>
+ * {"format":1,"source":"PEER_ID","phase":"CATCH_UP","next_shard":640,"saved_at":UNIX_SECONDS}
+ * </pre>
  *
  * @param source see {@link CopySource#name}
  * @param progress how far the copy is
- * @see "docs/reference/data-files.md#switches-and-imports"
  */
 public record Checkpoint(String source, CopyProgress progress) {
   private static final String FILE = "IMPORT";

@@ -15,10 +15,15 @@ import network.wcn.port.storage.engine.StoreDirectory;
 /**
  * The file {@code SWITCH}, from which a server resumes a switch after a restart.
  *
+ * <pre>
+ * {"format":1,"direction":"FROM_REFERENCE","phase":"COPYING","reference":"PEER_ID@HOST:PORT",
+ *  "bytes_per_second":20000000,"missing_since":1800000000000000}
+ * </pre>
+ *
  * @param reference the other database
  * @param bytesPerSecond the read rate limit of the copy; 0 for no limit
- * @param missingSince {@link LocalDatabase#missingSince} when the copy began
- * @see "docs/reference/data-files.md#switches-and-imports"
+ * @param missingSince {@link LocalDatabase#missingSince} when the copy began. A change means that
+ *     the database has lost data, so a copy into it then fails
  */
 record SwitchFile(
     SwitchState state, DatabaseAddress reference, long bytesPerSecond, long missingSince) {
