@@ -118,12 +118,11 @@ public final class DatabaseGc {
     }
     state = state.advance(elapsed, wallSeconds, hasRecentWrite);
     long expirySeconds = state.clock().expirySeconds(wallSeconds, newestWriteSeconds);
-    // Purge no tombstone until nodes have reported a history. Purge none during a rebuild either:
-    // it copies tombstones that its sources are keeping for an absent replica.
-    boolean awaitsEvidence =
-        health == Health.INCOMPLETE || (hasRepairingNodes && state.history().isEmpty());
+    // Purge no tombstone until nodes have reported a history.
     GcCutoff cutoff =
-        awaitsEvidence ? new GcCutoff(expirySeconds, 0) : state.cutoffAt(expirySeconds);
+        hasRepairingNodes && state.history().isEmpty()
+            ? new GcCutoff(expirySeconds, 0)
+            : state.cutoffAt(expirySeconds, health == Health.INCOMPLETE);
     state = state.after(cutoff);
     return cutoff;
   }

@@ -34,6 +34,14 @@ public record GcState(
         history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(LegacyGc.NO_LIMIT));
   }
 
+  /**
+   * Like {@link #cutoffAt(long)}, but a database that awaits a rebuild purges no tombstone. It has
+   * no valid history, and copies tombstones that its sources are keeping for an absent replica.
+   */
+  public GcCutoff cutoffAt(long expirySeconds, boolean isIncomplete) {
+    return isIncomplete ? new GcCutoff(expirySeconds, 0) : cutoffAt(expirySeconds);
+  }
+
   /** Returns the state after the operator has confirmed that the wall clock is right. */
   public GcState withTrustedTime(long wallSeconds) {
     return new GcState(GcClock.at(wallSeconds), wallSeconds, gcHorizonSeconds, history)

@@ -59,6 +59,7 @@ final class CompactCommand implements Runnable {
     long now = WallClock.system().unixSeconds();
     GcState saved = GcFile.read(directory, store);
     GcState state = isClockTrusted ? saved.withTrustedTime(now) : saved;
+    boolean wasIncomplete = store.missing().count() > 0;
     boolean mayLoseWrites =
         isClockTrusted && LossRules.compactionMayLoseWrites(saved.clock().unixSeconds(), now);
     if (mayLoseWrites && store.missing().replica().dataPhase() != ReplicaPhase.NEW) {
@@ -67,7 +68,7 @@ final class CompactCommand implements Runnable {
     // Fields may still have a TTL that a header of format 1 has replaced.
     MapSweeper.sweepAll(store);
     GcFile.save(directory, state);
-    cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()));
+    cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()), wasIncomplete);
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();
   }
 }

@@ -162,10 +162,27 @@ class DatabaseCommandIT {
   @Test
   void whatIsLongDeadIsForgotten() throws Exception {
     filled(100, "v", 1);
+    assertEquals(ExitStatus.DONE, run("release"), err::toString);
     assertEquals(ExitStatus.DONE, run("compact", "--trust-clock", "--json"), err::toString);
     assertEquals(100, json().path("removed").asInt());
     run("inspect", "--json");
     assertEquals(0, json().path("namespaces").size());
+  }
+
+  @Test
+  void compactionDuringARebuildKeepsOldTombstones() throws Exception {
+    RecordVersion twoDaysAgo = new RecordVersion((TestDatabase.NOON - 2 * 86_400) * 1_000_000);
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      shop.store.missing().release();
+      shop.fill(10, "v", 1);
+      shop.store.missing().markIncomplete();
+      shop.store.apply(
+          List.of(new Merge(TestDatabase.key(99), StoredRecord.tombstone(twoDaysAgo))));
+    }
+
+    assertEquals(ExitStatus.DONE, run("compact", "--json"), err::toString);
+
+    assertEquals(0, json().path("removed").asInt());
   }
 
   @Test
