@@ -71,6 +71,9 @@ final class KeyReadCoordination extends ParentCoordination {
   private int retryTimerId = NO_TIMER;
   private boolean isReadingUnderBallot;
 
+  /** The digests on which quorums with different logs have agreed, each with its first round. */
+  private final Map<KeyView, Integer> unconfirmedRounds = new HashMap<>();
+
   KeyReadCoordination(Operation.ReadKey read, CoordinationContext context) {
     super(context);
     this.read = read;
@@ -159,6 +162,12 @@ final class KeyReadCoordination extends ParentCoordination {
         || !hasNoPartialUpdate(agreeing)) {
       return false;
     }
+    if (mayPredateCommit(agreeing)) {
+      int firstRound = unconfirmedRounds.computeIfAbsent(digest, unused -> round);
+      if (firstRound == round) {
+        return false;
+      }
+    }
     // Use the earliest clock of the quorum. An update uses the latest clock of its own quorum, so a
     // record that has expired for this read has expired for later updates too.
     long now = timeOf(agreeing);
@@ -177,11 +186,7 @@ final class KeyReadCoordination extends ParentCoordination {
    * them.
    */
   private boolean hasNoPartialUpdate(Map<Integer, Reply> agreeing) {
-    RecordVersion latestBallot =
-        agreeing.values().stream()
-            .map(reply -> reply.metadata.log().accepted())
-            .max(Comparator.naturalOrder())
-            .orElseThrow();
+    RecordVersion latestBallot = latestBallotOf(agreeing);
     Set<Integer> holders = new HashSet<>();
     boolean isVisible = false;
     for (Map.Entry<Integer, Reply> each : agreeing.entrySet()) {
@@ -195,6 +200,28 @@ final class KeyReadCoordination extends ParentCoordination {
       }
     }
     return !isVisible || context.quorum().isReachedBy(holders);
+  }
+
+  /**
+   * Returns whether the views may lack writes of an update before the latest log. A quorum has
+   * those writes by now. But a replica with an older log may have replied before it stored them,
+   * while the others have missed them. If read repair has spread a part of them, all views agree.
+   *
+   * <p>A quorum that is asked afterwards has the writes, so it confirms the view by returning it
+   * again. Its logs may differ once more: the view shows no update that was chosen in between.
+   */
+  private boolean mayPredateCommit(Map<Integer, Reply> agreeing) {
+    RecordVersion latestBallot = latestBallotOf(agreeing);
+    Map<Integer, Reply> withLatestLog = new HashMap<>(agreeing);
+    withLatestLog.values().removeIf(reply -> latestBallot.isAfter(reply.metadata.log().accepted()));
+    return !context.quorum().isReachedBy(withLatestLog.keySet());
+  }
+
+  private static RecordVersion latestBallotOf(Map<Integer, Reply> replies) {
+    return replies.values().stream()
+        .map(reply -> reply.metadata.log().accepted())
+        .max(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   /**

@@ -2,23 +2,12 @@ package network.wcn.domain.replication.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Turn;
-import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.quorum.ReadPlan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,8 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * winner's commit, and the other promises afterwards but has missed that commit.
  */
 class EarlyPromiseTest {
-  private static final int CLIENT_SPACING_MICROS = 1_000;
-
   private final ReplicatedMap hash = new ReplicatedMap();
 
   EarlyPromiseTest() {
@@ -40,8 +27,9 @@ class EarlyPromiseTest {
   @ParameterizedTest
   @ValueSource(ints = {2_048, 2_049})
   void aLockHasOneHolderAlthoughItsLogHasDroppedTheValue(int valueBytes) {
-    Update winner = new Update(1, setIfAbsent("lock", valueBytes), List.of(0, 1, 2));
-    Update loser = new Update(2, setIfAbsent("lock", 1), List.of(0, 2, 1));
+    SteppedRequest winner =
+        SteppedRequest.update(hash, 1, setIfAbsent("lock", valueBytes), List.of(0, 1, 2));
+    SteppedRequest loser = SteppedRequest.update(hash, 2, setIfAbsent("lock", 1), List.of(0, 2, 1));
 
     winner.deliverTo(0, 1, 0); // Two promises, and the first accept.
     loser.deliverTo(0);
@@ -58,9 +46,10 @@ class EarlyPromiseTest {
   void aLockHasOneHolderAlthoughAConflictHasReplacedItsLog() {
     KeyDraft outdated = setIfAbsent("other", 1);
     assertThat(hash.store(outdated)).isTrue();
-    Update winner = new Update(2, setIfAbsent("lock", 1), List.of(0, 1, 2));
-    Update bystander = new Update(3, outdated, List.of(1, 2, 0));
-    Update loser = new Update(4, setIfAbsent("lock", 2), List.of(0, 2, 1));
+    SteppedRequest winner =
+        SteppedRequest.update(hash, 2, setIfAbsent("lock", 1), List.of(0, 1, 2));
+    SteppedRequest bystander = SteppedRequest.update(hash, 3, outdated, List.of(1, 2, 0));
+    SteppedRequest loser = SteppedRequest.update(hash, 4, setIfAbsent("lock", 2), List.of(0, 2, 1));
 
     winner.deliverTo(0, 1, 0);
     loser.deliverTo(0);
@@ -84,73 +73,5 @@ class EarlyPromiseTest {
           assertThat(map.field(name).exists()).isFalse();
           map.field(name).set(Bytes.wrap(new byte[valueBytes]), Expiration.NEVER);
         });
-  }
-
-  /** An update whose requests wait until the test delivers them. A later client outbids it. */
-  private final class Update {
-    private final Coordination coordination;
-    private final List<CoordinatorEffect.Ask> waiting = new ArrayList<>();
-    private Optional<StorageResponse> response = Optional.empty();
-
-    Update(long client, KeyDraft draft, List<Integer> nearestFirst) {
-      RecordVersion time =
-          new RecordVersion(hash.clientTime().micros() + client * CLIENT_SPACING_MICROS);
-      Operation.UpdateKey request =
-          new Operation.UpdateKey(
-              draft.result().condition(),
-              draft.result().change(),
-              new UpdateId(client, 1, time),
-              new Turn(time, 0));
-      coordination =
-          KeyCoordination.updating(
-              request,
-              /* hasHeaderTtls= */ true,
-              hash.replicas
-                  .contextOf(request)
-                  .withPlan(new ReadPlan(nearestFirst, 2, Duration.ofMillis(80))));
-      take(coordination.begin());
-    }
-
-    /** Delivers the oldest waiting request to each of these replicas in turn. */
-    void deliverTo(int... replicas) {
-      for (int replica : replicas) {
-        CoordinatorEffect.Ask ask = removeFirstTo(replica);
-        StorageResponse reply = hash.replicas.serve(replica, ask.message());
-        take(coordination.onReply(ask.call(), new ReplicaReply.Answered(reply)));
-      }
-    }
-
-    void loseFirstTo(int replica) {
-      ReplicaReply lost = new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN);
-      take(coordination.onReply(removeFirstTo(replica).call(), lost));
-    }
-
-    void finish() {
-      while (!waiting.isEmpty()) {
-        deliverTo(waiting.getFirst().replica());
-      }
-    }
-
-    Outcome outcome() {
-      return ((Answer.Decided) ((StorageResponse.Succeeded) response.orElseThrow()).answer())
-          .outcome();
-    }
-
-    private CoordinatorEffect.Ask removeFirstTo(int replica) {
-      CoordinatorEffect.Ask first =
-          waiting.stream().filter(ask -> ask.replica() == replica).findFirst().orElseThrow();
-      waiting.remove(first);
-      return first;
-    }
-
-    private void take(List<CoordinatorEffect> effects) {
-      for (CoordinatorEffect effect : effects) {
-        switch (effect) {
-          case CoordinatorEffect.Ask ask -> waiting.add(ask);
-          case CoordinatorEffect.Answer(var answer) -> response = Optional.of(answer);
-          case CoordinatorEffect.WakeAfter _ -> {}
-        }
-      }
-    }
   }
 }
