@@ -17,6 +17,12 @@ final class Generator {
   /** Any more could exceed the smallest atomic step. */
   private static final int MAX_NAMED_FIELDS = 4;
 
+  /** Makes a value too large for a key's log to keep after the commit. */
+  private static final String PADDING = "x".repeat(2_048);
+
+  /** One value in ten is padded. */
+  private static final int MIN_PADDED_NUMBER = 800;
+
   /**
    * The longest TTLs of a key and of its fields, in milliseconds. Each TTL is below one of them.
    */
@@ -74,7 +80,8 @@ final class Generator {
   private List<String> fillWord(String word) {
     return switch (word) {
       case "" -> List.of();
-      case "value" -> List.of(Integer.toString(random.nextInt(random.nextBoolean() ? 4 : 1_000)));
+      case "number" -> List.of(Integer.toString(number()));
+      case "value" -> List.of(value());
       case "field" -> List.of(oneOf(FIELDS));
       case "fields" -> fields();
       case "pairs" -> pairs();
@@ -89,6 +96,15 @@ final class Generator {
       case "at-millis" -> List.of(Long.toString(expirationMillis()));
       default -> List.of(word);
     };
+  }
+
+  private int number() {
+    return random.nextInt(random.nextBoolean() ? 4 : 1_000);
+  }
+
+  private String value() {
+    int number = number();
+    return number + (number >= MIN_PADDED_NUMBER ? PADDING : "");
   }
 
   private List<String> fields() {

@@ -58,7 +58,7 @@ final class Replies {
     if (error.startsWith("WRONGTYPE")) {
       return "WRONGTYPE";
     }
-    if (error.matches("ERR .*not an integer.*")) {
+    if (error.matches("ERR .*not (an integer|a float|a valid float).*")) {
       return "ERR";
     }
     if (error.matches("(?s)(TRYAGAIN|UNKNOWN|NOPERM|EXECABORT [^:]*: NOPERM) .*")) {

@@ -259,7 +259,11 @@ public final class KeyModel {
   }
 
   private String addDecimal(String name, String amount) {
-    BigDecimal sum = new BigDecimal(value(name).orElse("0")).add(new BigDecimal(amount));
+    String old = value(name).orElse("0");
+    if (!old.matches("-?[0-9.]+")) {
+      return ERROR;
+    }
+    BigDecimal sum = new BigDecimal(old).add(new BigDecimal(amount));
     return replace(name, sum.stripTrailingZeros().toPlainString());
   }
 
