@@ -6,6 +6,8 @@
  * and its messages arrive at any later time. Before the clients begin, a plain write may have set the
  * counter on a majority. Lost disks are in conditional.pml; clocks and retries are left to the simulator.
  *
+ * Ballots are even. With DROPS_WRITES, a committed log is replaced by one without its write, at the next number.
+ *
  * The counter is a set with one bit for each writer, so a write that has overlooked another lacks its bit.
  */
 #define KEY 0
@@ -17,6 +19,9 @@
 
 #if defined(WEAK_THE_OTHER_LOG_IS_IGNORED) || defined(WEAK_AN_OPEN_BALLOT_COUNTS_AS_SETTLED)
 #define BESIDE_RECORD
+#endif
+#ifdef WEAK_A_PROMISE_MAY_PREDATE_THE_COMMIT
+#define DROPS_WRITES
 #endif
 
 byte promised[6], acceptedAt[6], accepted[6]; /* By log and replica. */
@@ -50,13 +55,21 @@ inline prepare(log) {
        nextReplica();
        if :: promised[log + r] >= ballot -> goto stop :: else fi;
        promised[log + r] = ballot;
+#ifdef DROPS_WRITES
+       haveDifferentLogs = IS_QUORUM(heard) && acceptedAt[log + r] != highest;
+#endif
        if :: acceptedAt[log + r] > highest -> highest = acceptedAt[log + r]; value = accepted[log + r] :: else fi;
        seen = seen | counter[r];
        everywhere = (IS_QUORUM(heard) -> everywhere & counter[r] : counter[r]);
        at = RECORD - log + r;
        isOtherOpen = isOtherOpen || IS_OPEN(at) || !INCLUDES(counter[r], accepted[at]);
        r = 0; at = 0 }
-  :: atomic { IS_QUORUM(heard) -> heard = 0; highest = 0; break }
+  :: atomic { IS_QUORUM(heard) ->
+#ifdef DROPS_WRITES
+       mayPredateCommit = haveDifferentLogs && value == 0 && highest != knownBefore;
+       knownBefore = highest; haveDifferentLogs = false;
+#endif
+       heard = 0; highest = 0; break }
   od
 }
 
@@ -89,28 +102,32 @@ inline acceptAndCommit(log) {
   od
 }
 
+inline startOver() {
+  atomic { ballot = ballot + 4; value = 0; seen = 0; everywhere = 0;
+    if :: ballot > 12 -> goto stop :: else -> goto again fi }
+}
+
 proctype coordinator(byte client; byte own; byte ballot) {
-  byte r, at, heard, holders, highest, value, seen, everywhere;
-  bool isOtherOpen;
+  byte r, at, heard, holders, highest, value, seen, everywhere, knownBefore;
+  bool isOtherOpen, haveDifferentLogs, mayPredateCommit;
 
 #ifdef WEAK_A_KEPT_PROMISE_REPLACES_THE_PREPARE
   /* As in CASPaxos: the lowest ballot was promised earlier, and the coordinator has cached the key. */
-  if :: ballot == 1 -> goto decide :: else fi;
+  if :: ballot == 2 -> goto decide :: else fi;
 #endif
 again:
   prepare(own);
 #ifndef WEAK_AN_UNCOMMITTED_UPDATE_IS_DROPPED
-  if :: !INCLUDES(everywhere, value) ->
-       acceptAndCommit(own);
-       atomic { ballot = ballot + 2; value = 0; seen = 0; everywhere = 0;
-         if :: ballot > 6 -> goto stop :: else -> goto again fi }
-  :: else fi;
+  if :: !INCLUDES(everywhere, value) -> acceptAndCommit(own); startOver() :: else fi;
+#endif
+#ifndef WEAK_A_PROMISE_MAY_PREDATE_THE_COMMIT
+  if :: mayPredateCommit -> startOver() :: else fi;
 #endif
 #if defined(BESIDE_RECORD) && !defined(WEAK_THE_OTHER_LOG_IS_IGNORED)
-  if :: atomic { isOtherOpen -> ballot = ballot + 8; value = 0 }; /* Settle the other log. */
+  if :: atomic { isOtherOpen -> ballot = ballot + 16; value = 0 }; /* Settle the other log. */
        prepare(RECORD - own);
        acceptAndCommit(RECORD - own);
-       atomic { ballot = ballot - 8; seen = seen | value }
+       atomic { ballot = ballot - 16; seen = seen | value }
   :: else fi;
 #endif
 decide:
@@ -118,17 +135,28 @@ decide:
   acceptAndCommit(own);
   /* The answer: every majority shows the update to a plain read. */
   assert(INCLUDES(counter[0], value) + INCLUDES(counter[1], value) + INCLUDES(counter[2], value) >= 2);
+#ifdef DROPS_WRITES
+  do
+  :: atomic { heard != 7 -> nextReplica();
+       if :: acceptedAt[r] <= ballot ->
+            acceptedAt[r] = ballot + 1; accepted[r] = 0;
+            promised[r] = (ballot >= promised[r] -> ballot + 1 : promised[r])
+       :: else fi;
+       r = 0 }
+  :: break
+  od;
+#endif
 stop:
 }
 
 init {
   atomic {
     if :: counter[1] = PLAIN; counter[2] = PLAIN; newest = PLAIN :: true fi;
-    run coordinator(1, KEY, 1);
+    run coordinator(1, KEY, 2);
 #ifdef BESIDE_RECORD
-    run coordinator(2, RECORD, 2)
+    run coordinator(2, RECORD, 4)
 #else
-    run coordinator(2, KEY, 2)
+    run coordinator(2, KEY, 4)
 #endif
   }
 }
