@@ -83,9 +83,9 @@ public record SwitchState(Direction direction, Phase phase) {
   }
 
   /**
-   * Returns whether a bulk call about whole shards has to end without a reply. Such calls are never
-   * forwarded, so they may read our records only while we serve reads, and change them only while
-   * the reference gets no writes.
+   * Returns whether a bulk call about whole shards has to end without a reply. Such calls may read
+   * our records only while we serve reads, and change them only while the reference gets no writes.
+   * A node of the reference does not notice this, so its records still go to the {@link #writers}.
    */
   public boolean refuses(RpcMethod method) {
     return (READING_TRANSFERS.contains(method) && reader() != Side.OURS)

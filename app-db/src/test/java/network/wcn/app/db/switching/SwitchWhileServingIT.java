@@ -15,16 +15,19 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.DatabaseProcess;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
@@ -43,10 +46,13 @@ import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.storage.PositionRange;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.storage.DataItem;
+import network.wcn.wire.storage.DataTransferCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,13 +131,28 @@ class SwitchWhileServingIT {
   }
 
   private Optional<Bytes> askForMissingShards() {
+    return stream(StorageMethod.MISSING_SHARDS, MissingShards.NONE.toBytes());
+  }
+
+  /** Delivers a record as a node of the reference does in a migration: it ignores the reply. */
+  private void migrate(int number) {
+    StoredRecord record = value("migrated", 1);
+    expected.put(key(number), record);
+    var _ =
+        stream(
+            StorageMethod.WRITE_DATA,
+            DataTransferCodec.encodeItem(DataItem.Frame.of(key(number), record)),
+            DataTransferCodec.encodeItem(new DataItem.Done(1)));
+  }
+
+  private Optional<Bytes> stream(RpcMethod method, Bytes... frames) {
     Deadline end = Deadline.after(Ticker.system(), PATIENCE);
     LinkSettings settings =
         new LinkSettings(PATIENCE, Duration.ofMillis(200), 1, PATIENCE, Priority.LOW);
     try (RpcLink link = transport.dial(address().target(), settings)) {
       assertTrue(link.awaitOpen(end));
-      try (FrameStream call = link.open(StorageMethod.MISSING_SHARDS, end)) {
-        call.send(MissingShards.NONE.toBytes());
+      try (FrameStream call = link.open(method, end)) {
+        List.of(frames).forEach(call::send);
         call.finish();
         return call.receive();
       }
@@ -204,5 +225,40 @@ class SwitchWhileServingIT {
     assertTrue(copy.get().contains("\"superseded\":0"), copy.get());
     writeAndRead();
     assertEquals(expected, live(back.records()));
+  }
+
+  @Test
+  void whatANodeOfTheReferenceMigratesDuringASwitchIsKept() throws Exception {
+    run("from", old.address().toString());
+    migrate(0);
+    assertEquals(expected, live(old.records()));
+
+    CompletableFuture<Void> isMigrated = new CompletableFuture<>();
+    CompletableFuture<String> copy = copyHalf(old, isMigrated);
+    IntStream.range(1, 6).forEach(this::migrate);
+    isMigrated.complete(null);
+    assertTrue(copy.get().contains("\"complete\":true"), copy.get());
+    assertEquals(expected, live(old.records()));
+    assertEquals(expected, live(ours.read(PositionRange.ALL)));
+
+    run("to", back.address().toString());
+    migrate(6);
+    CompletableFuture<Void> isMigratedAgain = new CompletableFuture<>();
+    copy = copyHalf(back, isMigratedAgain);
+    IntStream.range(7, 12).forEach(this::migrate);
+    assertEquals(expected, live(ours.read(PositionRange.ALL)));
+    isMigratedAgain.complete(null);
+    assertTrue(copy.get().contains("\"complete\":true"), copy.get());
+    migrate(12);
+    assertEquals(expected, live(back.records()));
+  }
+
+  @Test
+  void aNodeOfOursHasToRepeatItsTransferAfterTheSwitch() {
+    run("from", old.address().toString());
+    Bytes frame = DataTransferCodec.encodeMarkedItem(DataItem.Frame.of(key(0), value("v", 1)));
+
+    assertEquals(Optional.empty(), stream(StorageMethod.WRITE_DATA, frame));
+    assertEquals(Map.of(), old.records());
   }
 }

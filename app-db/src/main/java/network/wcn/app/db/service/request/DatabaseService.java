@@ -15,6 +15,7 @@ import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -67,6 +68,7 @@ public final class DatabaseService implements RpcService {
   private final SignatureGuard signatures;
   private final BulkTransfers transfers;
   private final SwitchRouter router;
+  private final RoutedTransfers routedTransfers;
   private final RebuildListener listener;
   private final WallClock clock;
   private final Ticker ticker;
@@ -99,6 +101,7 @@ public final class DatabaseService implements RpcService {
     this.signatures = signatures;
     this.transfers = transfers;
     this.router = router;
+    this.routedTransfers = router.transfers(signatures, listener);
     this.listener = listener;
     this.clock = clock;
     this.ticker = ticker;
@@ -273,10 +276,12 @@ public final class DatabaseService implements RpcService {
 
   @Override
   public void serveStream(InboundStream stream) {
-    if (router.refuses(stream.method())) {
-      endWithoutAnswer(stream.frames());
-    } else {
+    if (!router.refuses(stream.method())) {
       transfers.serve(stream);
+    } else if (stream.method().equals(StorageMethod.WRITE_DATA)) {
+      routedTransfers.serve(stream.frames());
+    } else {
+      endWithoutAnswer(stream.frames());
     }
   }
 

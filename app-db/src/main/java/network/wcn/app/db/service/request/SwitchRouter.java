@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import network.wcn.app.db.service.commit.GroupCommitter;
+import network.wcn.app.db.service.commit.SignatureGuard;
+import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.operation.Answer;
@@ -57,6 +59,11 @@ public final class SwitchRouter {
    */
   boolean refuses(RpcMethod method) {
     return routes.get().filter(route -> route.state().refuses(method)).isPresent();
+  }
+
+  /** Returns the service for the transfers to this database that the switch {@link #refuses}. */
+  RoutedTransfers transfers(SignatureGuard signatures, RebuildListener listener) {
+    return new RoutedTransfers(routes, committer, signatures, listener);
   }
 
   /**
