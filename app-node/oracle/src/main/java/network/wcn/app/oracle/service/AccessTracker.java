@@ -10,6 +10,7 @@ import network.wcn.port.cluster.ClusterContract;
 final class AccessTracker implements ClusterContract.EventListener {
   private final LongSupplier unixSeconds;
   private OracleAccess access;
+  private long changeCount;
 
   AccessTracker(PeerId oracle, LongSupplier unixSeconds) {
     this.unixSeconds = unixSeconds;
@@ -20,13 +21,20 @@ final class AccessTracker implements ClusterContract.EventListener {
     return access;
   }
 
+  /** Returns how many events, gaps and reorganisations the contract has announced. */
+  synchronized long changeCount() {
+    return changeCount;
+  }
+
   @Override
   public synchronized void onEvent(ContractEvent event) {
+    changeCount++;
     access = access.after(event, unixSeconds.getAsLong());
   }
 
   @Override
   public synchronized void onMissedEvents() {
+    changeCount++;
     access = access.afterNetworkChange(unixSeconds.getAsLong());
   }
 

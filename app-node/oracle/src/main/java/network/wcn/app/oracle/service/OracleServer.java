@@ -92,6 +92,9 @@ public final class OracleServer {
   private volatile long lastSampleNanos = ticker.nanos();
   private int consecutiveReportFailures;
 
+  /** The {@link AccessTracker#changeCount} from before the view was last read. */
+  private long changeCountOfView;
+
   /** One iteration of a loop; returns the pause before the next. */
   @FunctionalInterface
   private interface Step {
@@ -331,11 +334,14 @@ public final class OracleServer {
     PerformanceReader performance = contracts.performance().orElseThrow();
     nextEpochToReport = performance.nextEpoch().number();
     isOpen = contracts.open().isPresent();
+    // After a reorganisation, the same version can stand for another view.
+    long changeCount = access.changeCount();
     Optional<ClusterView> unchangedView =
         targets
             .get()
             .map(Sampler.Targets::view)
-            .filter(view -> view.version().equals(cluster.version()));
+            .filter(view -> view.version().equals(cluster.version()))
+            .filter(_ -> changeCount == changeCountOfView);
     boolean mayBeIdle =
         probeSettings.followsChainClock() || OracleAdapters.minesOnDemand(contracts);
     targets.set(
@@ -345,6 +351,7 @@ public final class OracleServer {
                 performance.registry().active(),
                 now(),
                 mayBeIdle ? Math.max(now(), chainTime) : chainTime)));
+    changeCountOfView = changeCount;
     return readInterval();
   }
 
