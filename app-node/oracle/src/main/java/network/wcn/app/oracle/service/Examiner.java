@@ -107,7 +107,9 @@ final class Examiner {
               .map(own ->
                   Probation.objection(read(candidate), own.key(), members, earlierCandidates))
               .orElse(Optional.of("it is not registered"));
-      if (objection.isEmpty() && !vouched.contains(candidate.id())) {
+      // A reorganisation can undo a vouch, so it is repeated until the chain shows the result.
+      boolean isDone = vouched.contains(candidate.id()) && roster.hasPassed(candidate);
+      if (objection.isEmpty() && !isDone) {
         probed.add(candidate);
       } else if (objection.isPresent() && reported.add(candidate.id())) {
         log.atWarn()
@@ -163,7 +165,7 @@ final class Examiner {
           .addKeyValue("transaction", receipt.transaction())
           .log("A candidate has passed its probation");
     } catch (IncentiveRefusedException refused) {
-      // UNCHANGED_STATE means that this oracle already vouched before a restart.
+      // UNCHANGED_STATE means that this oracle has already vouched. Nothing was sent.
       if (refused.refusal().error() != IncentiveError.UNCHANGED_STATE) {
         throw refused;
       }

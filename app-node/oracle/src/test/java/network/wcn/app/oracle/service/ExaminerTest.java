@@ -18,6 +18,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.incentive.AdmissionRules;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveCall;
+import network.wcn.domain.incentive.IncentiveError;
 import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.OperatorRegistry;
@@ -32,6 +33,7 @@ import network.wcn.domain.open.Progress;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.port.cluster.CallReceipt;
+import network.wcn.port.incentive.IncentiveRefusedException;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
@@ -56,6 +58,9 @@ class ExaminerTest {
   private final Examiner examiner =
       new Examiner(
           call -> {
+            if (sent.contains(call)) {
+              throw new IncentiveRefusedException(IncentiveError.UNCHANGED_STATE.with());
+            }
             sent.add(call);
             return new CallReceipt("0x", 0);
           },
@@ -130,6 +135,17 @@ class ExaminerTest {
     assertEquals(List.of(), sent);
 
     rounds(3, PROBATION_END, CANDIDATE);
+    assertVouchedForTheCandidate();
+  }
+
+  @Test
+  void aVouchThatAReorganisationUndidIsSentAgain() {
+    rounds(2, PROBATION_END, CANDIDATE);
+    assertVouchedForTheCandidate();
+    sent.clear();
+
+    rounds(1, PROBATION_END, CANDIDATE);
+
     assertVouchedForTheCandidate();
   }
 
