@@ -186,11 +186,11 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
   }
 
   /**
-   * Fails on a missing directory, which would otherwise look like a week without samples and pay
-   * everyone in full.
+   * Fails on a directory in which no oracle has run, which would otherwise look like a week without
+   * samples and pay everyone in full.
    */
   private static void requireDirectory(OracleSettings settings) {
-    if (!Files.isDirectory(settings.directory())) {
+    if (!Files.isDirectory(settings.directory().resolve("samples"))) {
       throw new CommandException("no oracle has run in ORACLE_DIR " + settings.directory());
     }
   }

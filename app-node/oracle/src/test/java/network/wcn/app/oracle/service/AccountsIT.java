@@ -10,21 +10,25 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.oracle.shell.OracleCommand;
 import network.wcn.domain.audit.AuditTally;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Usage;
 import network.wcn.harness.Extended;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.incentive.IncentiveContracts;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.process.CommandRun;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.incentive.SamplesCodec;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -36,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Extended
 class AccountsIT {
   private static final Epoch EPOCH = ReporterIT.FIRST;
+  private static final String ORACLE_KEY = SecretKey.random().publicKey().toHex();
 
   @AutoClose private final DevelopmentChain process = ReporterIT.startChain();
   @AutoClose private final IncentiveContracts contracts = ReporterIT.deploy(process);
@@ -67,6 +72,10 @@ class AccountsIT {
   }
 
   private CommandRun oracle(String... words) {
+    return oracleIn(directory, words);
+  }
+
+  private CommandRun oracleIn(Path oracleDirectory, String... words) {
     OracleCommand command =
         new OracleCommand() {
           @Override
@@ -75,7 +84,8 @@ class AccountsIT {
                 "RPC_PROVIDER_URL", process.httpUrl().toString(),
                 "REWARDS_CONTRACT_ADDRESS",
                     String.valueOf(contracts.addresses().get(IncentiveContract.REWARDS)),
-                "ORACLE_DIR", directory.toString());
+                "ORACLE_SIGNER_PRIVATE_KEY", ORACLE_KEY,
+                "ORACLE_DIR", oracleDirectory.toString());
           }
         };
     return CommandRun.of(_ -> CommandShell.of(command), "", words);
@@ -129,6 +139,23 @@ class AccountsIT {
     assertThatThrownBy(reporter()::replaceNewest).hasMessageContaining("needs 2 oracles");
 
     assertThat(oracle("accounts").out()).contains("8,000", "The chain has the same hash.");
+  }
+
+  @Test
+  void aDirectoryInWhichNoOracleHasRunReplacesNoReport(@TempDir Path other) {
+    reportAWeekWith8000Reads();
+    OperatorId account = ChainSigner.of(ORACLE_KEY).account();
+    DevelopmentChain.fund(process.port(), List.of(account));
+    CallReceipt _ =
+        contracts.submit(
+            new IncentiveCall.SetRole(
+                IncentiveContract.PERFORMANCE_MANAGER,
+                Role.ORACLE,
+                account,
+                /* isGranted= */ true));
+
+    assertThat(oracleIn(other, "submit", "--replace").told()).contains("no oracle has run");
+    assertThat(oracle("submit", "--replace").out()).contains("Accepted");
   }
 
   @Test
