@@ -495,13 +495,7 @@ final class KeyCoordination extends Proposer {
                 firstReplicas,
                 () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));
     if (log.writes().isEmpty()) {
-      propose(
-          accept,
-          firstReplicas,
-          () -> {
-            copyToOthers(log.stateAt(ballot), firstReplicas);
-            whenDone.run();
-          });
+      propose(accept, firstReplicas, whenDone);
     } else if (task instanceof Update update
         && update.hasHeaderTtls
         && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
@@ -509,19 +503,6 @@ final class KeyCoordination extends Proposer {
       proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, acceptThenCommit);
     } else {
       acceptThenCommit.run();
-    }
-  }
-
-  /**
-   * Spreads a chosen log that has no commit to do so. Reads need another round for as long as the
-   * replicas' logs differ.
-   */
-  private void copyToOthers(StoredRecord state, Collection<Integer> acceptors) {
-    int round = calls.newRound();
-    for (int replica : context.quorum().replicas()) {
-      if (!acceptors.contains(replica)) {
-        calls.repair(replica, round, KeyLog.stateKey(selection.key()), state);
-      }
     }
   }
 }

@@ -70,18 +70,6 @@ class EarlyReadTest {
   }
 
   @Test
-  void aReadAfterAConflictAtOtherReplicasTakesOneRound() {
-    KeyDraft outdated = set(1, "b");
-    SteppedRequest.update(hash, 1, set(1, "a", "b"), List.of(0, 1, 2)).finish();
-    SteppedRequest.update(hash, 2, outdated, List.of(0, 1, 2)).finish();
-    SteppedRequest read = readOfBoth(List.of(2, 0, 1));
-
-    read.deliverTo(2, 0);
-
-    assertThat(fieldsFoundBy(read)).containsExactly(true, true);
-  }
-
-  @Test
   void aSecondRoundIsEnoughIfOneReplicaIsDownAndAnotherHasAnOlderLog() {
     KeyDraft outdated = set(1, "b");
     SteppedRequest.update(hash, 1, set(1, "a", "b"), List.of(0, 1, 2)).finish();
