@@ -17,7 +17,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  * IMPORT}, and a database of the reference keeps it in a record that clients cannot read.
  *
  * <pre>
- * {"format":1,"source":"PEER_ID","phase":"CATCH_UP","next_shard":640,"saved_at":UNIX_SECONDS}
+ * {"format":1,"source":NAME,"phase":PHASE,"next_shard":640,"saved_at":UNIX_SECONDS}
  * </pre>
  *
  * @param source see {@link CopySource#name}

@@ -16,7 +16,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  * The file {@code SWITCH}, from which a server resumes a switch after a restart.
  *
  * <pre>
- * {"format":1,"direction":"FROM_REFERENCE","phase":"COPYING","reference":"PEER_ID@HOST:PORT",
+ * {"format":1,"direction":DIRECTION,"phase":PHASE,"reference":ADDRESS,
  *  "bytes_per_second":20000000,"missing_since":1800000000000000}
  * </pre>
  *
