@@ -223,7 +223,10 @@ class DevnetIT {
       Records records = network.records(client);
       RecordLimits.assertExpiredRecordsDoNotComeBack(records);
       RecordLimits.assertAMailboxIsReadPastExpiredMessages(records, 200);
-      RecordLimits.assertTheLargestRecordIsStored(records);
+    }
+    // With retries, each slow attempt would start another transfer on the same two cores.
+    try (WcnClient client = network.clientBuilder().maxRetries(0).connect()) {
+      RecordLimits.assertTheLargestRecordIsStored(network.records(client));
     }
   }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
@@ -57,9 +58,15 @@ final class RecordLimits {
     Bytes key = Bytes.utf8("largest");
     Bytes value = random(RequestLimits.MAX_RECORD_BYTES - key.size());
 
-    records.set(key, value, LONG);
+    await("the record is not stored")
+        .ignoreException(OperationException.class)
+        .untilAsserted(() -> records.set(key, value, LONG));
 
-    assertTrue(records.get(key).map(LiveRecord::value).filter(value::equals).isPresent());
+    Optional<LiveRecord> stored =
+        await("the record is not read")
+            .ignoreException(OperationException.class)
+            .until(() -> records.get(key), _ -> true);
+    assertTrue(stored.map(LiveRecord::value).filter(value::equals).isPresent());
   }
 
   private static Bytes random(int size) {
