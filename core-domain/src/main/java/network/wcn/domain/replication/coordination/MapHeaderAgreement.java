@@ -150,9 +150,9 @@ final class MapHeaderAgreement extends ParentCoordination {
     }
 
     @Override
-    public ReplicaReply onReply(ReplicaRequest request, ReplicaReply reply) {
+    public ReplicaReply onReply(CoordinatorEffect.Ask ask, ReplicaReply reply) {
       boolean isOfMap =
-          request instanceof ReplicaRequest.Read(var operation, var unused)
+          ask.request() instanceof ReplicaRequest.Read(var operation, var unused)
               && operation.namespace().equals(map.namespace())
               && reply.metadata().isPresent();
       if (isOfMap && !(equals(current) && counts(reply))) {

@@ -22,7 +22,7 @@ final class NestedCoordinations {
     void onAnswer(StorageResponse response);
 
     /** Returns the reply that the child gets. */
-    default ReplicaReply onReply(ReplicaRequest request, ReplicaReply reply) {
+    default ReplicaReply onReply(CoordinatorEffect.Ask ask, ReplicaReply reply) {
       return reply;
     }
 
@@ -58,7 +58,7 @@ final class NestedCoordinations {
     if (!(take(call.round()) instanceof Origin(Child child, CoordinatorEffect.Ask ask))) {
       return false;
     }
-    deliver(child, ask, child.listener.onReply(ask.request(), reply));
+    deliver(child, ask, child.listener.onReply(ask, reply));
     return true;
   }
 
