@@ -118,6 +118,11 @@ abstract class StoreModule {
   }
 
   @Provides
+  static OriginFile origin(RestorableStore store) {
+    return store.origin();
+  }
+
+  @Provides
   @Singleton
   static GcService gc(
       Path directory,

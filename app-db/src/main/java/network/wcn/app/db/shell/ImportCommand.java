@@ -1,14 +1,12 @@
 package network.wcn.app.db.shell;
 
 import network.wcn.app.base.disk.Ownership;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
 import network.wcn.domain.switching.CopyProgress;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.time.WallClock;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -44,7 +42,7 @@ final class ImportCommand extends CopyCommand {
             .map(Checkpoint::progress)
             .filter(CopyProgress::isComplete)
             .map(CopyProgress::origin)
-            .ifPresent(new OriginFile(database.directory(), WallClock.system())::add);
+            .ifPresent(store.origin()::add);
       }
     }
   }

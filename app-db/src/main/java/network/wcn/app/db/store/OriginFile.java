@@ -6,14 +6,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import javax.inject.Inject;
-import javax.inject.Singleton;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,9 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The file {@code ORIGIN} holds the format number 1 as a byte, the time in 8 bytes, the bitmap
  * of shards, and the XXH3-64 of the preceding bytes. A database that has never copied from the
- * reference has no such file. Thread-safe.
+ * reference has no such file, and a backup has it only while the copy is recent. Thread-safe.
  */
-@Singleton
 public final class OriginFile {
   static final String NAME = "ORIGIN";
 
@@ -45,7 +43,6 @@ public final class OriginFile {
   private ReferenceOrigin saved;
 
   /** Reads the file. If it is damaged, all shards count as copied now. */
-  @Inject
   public OriginFile(Path directory, WallClock clock) {
     this.directory = directory;
     this.clock = clock;
@@ -88,6 +85,34 @@ public final class OriginFile {
   /** Adjusts to a clock correction, and retries a failed save. Call it every second. */
   public synchronized void tick() {
     change(origin.copiedNoLaterThan(clock.unixSeconds()));
+  }
+
+  /** Writes a recent origin into {@code copy}, a copy of the database that becomes a backup. */
+  public void copyTo(Path copy) throws IOException {
+    ReferenceOrigin current = origin;
+    if (current.isRecent(clock.unixSeconds())) {
+      FileTree.replace(copy.resolve(NAME), encode(current));
+    }
+  }
+
+  /**
+   * Gives the origin of an unpacked backup a full day, because its records have missed the votes
+   * since the backup. Adds the origin of {@code database}, whose file it is going to replace.
+   */
+  public static void renewRestored(Path unpacked, Path database, WallClock clock)
+      throws IOException {
+    ShardSet shards = new OriginFile(unpacked, clock).get().shards();
+    if (!shards.isEmpty()) {
+      long now = clock.unixSeconds();
+      ReferenceOrigin renewed =
+          ReferenceOrigin.of(shards, now).with(new OriginFile(database, clock).get(), now);
+      FileTree.replace(unpacked.resolve(NAME), encode(renewed));
+    }
+  }
+
+  /** Adds what a restore has put into the file. */
+  void reload() {
+    add(new OriginFile(directory, clock).get());
   }
 
   @GuardedBy("this")

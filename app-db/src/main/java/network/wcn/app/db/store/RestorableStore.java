@@ -77,6 +77,10 @@ public final class RestorableStore implements CopyableStore {
     return files.missing;
   }
 
+  public OriginFile origin() {
+    return files.origin;
+  }
+
   @Override
   public int longestKeyBytes() {
     return files.current().longestKeyBytes();

@@ -21,6 +21,7 @@ final class StoreFiles {
   private static final Logger log = LoggerFactory.getLogger(StoreFiles.class);
 
   final MissingShardsFile missing;
+  final OriginFile origin;
   final CommitFile commits;
   final FieldSummaries summaries = new FieldSummaries();
 
@@ -45,6 +46,7 @@ final class StoreFiles {
             usedAt.isPresent() && FirstRelease.holdsRecords(current)
                 ? usedAt
                 : OptionalLong.empty());
+    this.origin = new OriginFile(directory, clock);
     resumeAfter(check);
   }
 
@@ -67,6 +69,7 @@ final class StoreFiles {
 
   private void resumeAfter(LossCheck check) {
     summaries.clear();
+    origin.reload();
     if (check.isLost()) {
       missing.markAllMissing();
     }
