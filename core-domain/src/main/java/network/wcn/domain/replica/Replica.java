@@ -33,6 +33,7 @@ import network.wcn.domain.replica.ReplicaEvent.OwnershipJudged;
 import network.wcn.domain.replica.ReplicaEvent.Reassigned;
 import network.wcn.domain.replica.ReplicaEvent.RebuildReported;
 import network.wcn.domain.replica.ReplicaEvent.ReferenceDelivered;
+import network.wcn.domain.replica.ReplicaEvent.ReferenceDeliveryLost;
 import network.wcn.domain.replica.ReplicaEvent.Released;
 import network.wcn.domain.replica.ReplicaEvent.RequestReceived;
 import network.wcn.domain.replication.ReplicaMessages;
@@ -186,6 +187,7 @@ public final class Replica {
 
       // Data: which shards may lack acknowledged writes?
       case Lost(long nowUnixMicros) -> markLost(ShardSet.ALL, nowUnixMicros);
+      case ReferenceDeliveryLost(var shards, long nowUnixMicros) -> markLost(shards, nowUnixMicros);
       case RebuildReported(var reported) -> withMissing(missing().merge(reported));
       case DatabaseChecked(var missing) -> withMissing(missing);
       case Imported() -> withNoMissingShards(COMPLETE).withDropped(DroppedShards.NONE);

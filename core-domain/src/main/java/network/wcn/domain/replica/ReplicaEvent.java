@@ -5,6 +5,7 @@ import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.OwnershipAnswer;
 import network.wcn.domain.instance.OwnershipCheck;
 import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.keyspace.ShardSet;
 
 /** Everything that can change a {@link Replica}. */
 public sealed interface ReplicaEvent {
@@ -43,6 +44,12 @@ public sealed interface ReplicaEvent {
 
   /** A node of the reference implementation has delivered a shard of a migration. */
   record ReferenceDelivered() implements ReplicaEvent {}
+
+  /**
+   * The database could not store all that a node of the reference has delivered. That node never
+   * reads the refusal, so it completes the migration without sending the shards again.
+   */
+  record ReferenceDeliveryLost(ShardSet shards, long nowUnixMicros) implements ReplicaEvent {}
 
   /** A node has reported which shards its rebuild has yet to copy, or has started a rebuild. */
   record RebuildReported(MissingShards missing) implements ReplicaEvent {}

@@ -67,6 +67,17 @@ class ReplicaTest {
   }
 
   @Test
+  void aJoinerThatCouldNotStoreOneShardIsNotFilledByTheNext() {
+    ShardSet lost = ShardSet.ALL.filter(shard -> shard.index() == 7);
+
+    assertFalse(
+        CREATED
+            .on(new ReplicaEvent.ReferenceDeliveryLost(lost, NOW))
+            .on(new ReplicaEvent.ReferenceDelivered())
+            .hasNoMissingShards());
+  }
+
+  @Test
   void aRestartDoesNotMakeAMemberAJoiner() {
     Replica asked = CREATED.on(new ReplicaEvent.RequestReceived(7));
     Replica restarted = Replica.saved(asked.dataPhase(), asked.missing(), asked.dropped());

@@ -14,6 +14,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.DroppedShards;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
@@ -256,6 +257,11 @@ public final class MissingShardsFile {
   /** Records that a node of the reference has delivered a shard of a migration. */
   public synchronized void noteReferenceTransfer() {
     change(replica.on(new ReplicaEvent.ReferenceDelivered()));
+  }
+
+  /** Records that shards which a node of the reference has delivered were not stored whole. */
+  public synchronized void noteLostReferenceTransfer(ShardSet shards) {
+    change(replica.on(new ReplicaEvent.ReferenceDeliveryLost(shards, clock.unixMicros())));
   }
 
   /**

@@ -83,6 +83,12 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   }
 
   @Override
+  public void referenceTransferLost(ShardSet shards) {
+    origin.note(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
+    file.noteLostReferenceTransfer(shards);
+  }
+
+  @Override
   public ShardSet movedAway() {
     return file.replica().dropped().movedAway();
   }

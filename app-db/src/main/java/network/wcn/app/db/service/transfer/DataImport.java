@@ -2,6 +2,7 @@ package network.wcn.app.db.service.transfer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
@@ -9,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.port.rpc.FrameStream;
@@ -31,6 +34,9 @@ import network.wcn.wire.storage.DataTransferCodec;
  *
  * <p>A full disk does not end the transfer, because later records may delete values. The database
  * stores what it can, and reports the lack of space at the end.
+ *
+ * <p>A node of the reference never reads the outcome. So an unmarked transfer is received to its
+ * end whatever fails, and its shards count as missing unless all of it was stored.
  *
  * @see "docs/internals/protocol.md#bulk-transfer"
  */
@@ -78,7 +84,12 @@ final class DataImport {
     private final List<Merge> batch = new ArrayList<>();
     private int batchBytes;
     private long frameCount;
+    private final BitSet shardIndexes = new BitSet();
     private boolean lacksSpace;
+
+    /** The first failure of the store, other than a lack of space. */
+    private Optional<Refusal> failure = Optional.empty();
+
     private boolean isMarked;
     private final List<Merge> waitingDeletes = new ArrayList<>();
     private long waitingBytes;
@@ -110,9 +121,9 @@ final class DataImport {
           return end(done);
         }
         if (batch.size() >= BATCH_FRAMES || batchBytes >= BATCH_BYTES) {
-          Optional<Refusal> refusal = flush();
-          if (refusal.isPresent()) {
-            return refusal;
+          flush();
+          if (failure.isPresent() && isMarked) {
+            return failure;
           }
         }
       }
@@ -135,12 +146,14 @@ final class DataImport {
       } else {
         servesOlderNode = false;
       }
-      Optional<Refusal> refusal = flush().or(() -> awaitAllBut(0));
-      if (refusal.isEmpty() && lacksSpace) {
-        return Optional.of(Refusal.diskFull());
-      }
-      if (refusal.isEmpty() && !isMarked) {
-        listener.referenceTransferEnded();
+      flush();
+      awaitAllBut(0);
+      Optional<Refusal> refusal =
+          failure.or(() -> lacksSpace ? Optional.of(Refusal.diskFull()) : Optional.empty());
+      if (!isMarked) {
+        refusal.ifPresentOrElse(
+            _ -> listener.referenceTransferLost(ShardSet.copyOf(shardIndexes)),
+            listener::referenceTransferEnded);
       }
       return refusal;
     }
@@ -148,6 +161,7 @@ final class DataImport {
     private void add(DataItem.Frame frame) {
       Optional<Merge> merge = frame.record().map(record -> new Merge(frame.recordKey(), record));
       frameCount++;
+      merge.ifPresent(each -> shardIndexes.set(ShardId.of(each.key().key()).index()));
       // A frame with version 0 yields no record, because such a write never takes effect.
       merge.filter(signatures::mayStore).ifPresent(this::enqueue);
       batchBytes += frame.key().size() + frame.value().size();
@@ -163,28 +177,25 @@ final class DataImport {
     }
 
     /** Submits the current batch, once fewer than the maximum number of batches are in flight. */
-    private Optional<Refusal> flush() {
-      Optional<Refusal> refusal = awaitAllBut(MAX_BATCHES_IN_FLIGHT - 1);
-      if (refusal.isEmpty()) {
+    private void flush() {
+      awaitAllBut(MAX_BATCHES_IN_FLIGHT - 1);
+      if (failure.isEmpty()) {
         listener.imported();
         inFlight.add(committer.submitAll(batch));
       }
       batch.clear();
       batchBytes = 0;
-      return refusal;
     }
 
-    private Optional<Refusal> awaitAllBut(int remaining) {
-      Optional<Refusal> refusal = Optional.empty();
+    private void awaitAllBut(int remaining) {
       while (inFlight.size() > remaining) {
         Optional<Refusal> next = inFlight.remove().join().filter(why -> !why.isInvalid());
         if (next.filter(why -> why.kind() == Refusal.Kind.DISK_FULL).isPresent()) {
           lacksSpace = true;
         } else {
-          refusal = refusal.or(() -> next);
+          failure = failure.or(() -> next);
         }
       }
-      return refusal;
     }
   }
 }

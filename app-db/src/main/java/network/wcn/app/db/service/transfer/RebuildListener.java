@@ -1,6 +1,7 @@
 package network.wcn.app.db.service.transfer;
 
 import java.util.OptionalLong;
+import network.wcn.domain.keyspace.ShardSet;
 
 /** Receives the events that show whether a database is in use, and whether it is being rebuilt. */
 public interface RebuildListener {
@@ -14,4 +15,7 @@ public interface RebuildListener {
 
   /** A node that does not report missing shards has delivered a whole transfer. */
   default void referenceTransferEnded() {}
+
+  /** Such a node has delivered {@code shards}, but the database could not store them whole. */
+  default void referenceTransferLost(ShardSet shards) {}
 }
