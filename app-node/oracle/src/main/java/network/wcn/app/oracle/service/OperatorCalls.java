@@ -105,6 +105,11 @@ final class OperatorCalls implements AutoCloseable {
         new LinkPool<>(transport, ListedNodes.LINKS, key -> nodes.target(key.node, key.api));
   }
 
+  /** Returns whether {@code operator} lists the oracle as a node, which may call any database. */
+  boolean isNodeOf(ClusterOperator operator) {
+    return operator.nodes().stream().anyMatch(node -> node.peerId().equals(self));
+  }
+
   /** Connects to all nodes of the view. */
   void follow(AuditScope scope) {
     ClusterView view = scope.view();

@@ -165,7 +165,7 @@ final class OperatorVisit {
             calls.toCoordinators(view, operator), route -> probeCoordinator(route, probe));
 
     boolean canBlameOperator =
-        first.isPresent() && (isDirect || forwarders.size() >= MIN_FORWARDERS);
+        first.isPresent() && (isDirect || isNodeOfGranter() || forwarders.size() >= MIN_FORWARDERS);
     Storage storage = canBlameOperator ? Storage.FAILED : Storage.NOT_ASKED;
     if (!isDirect && database.filter(this::runsJava).isPresent()) {
       // The operator has switched from the reference, so others can now find these records.
@@ -199,6 +199,17 @@ final class OperatorVisit {
   }
 
   /**
+   * Returns whether the oracle can rely on calling databases as a node. Only its granter's listing
+   * counts, because a round is discarded if that entry changes. Another operator could withdraw its
+   * listing during a round, and so make others look down.
+   */
+  private boolean isNodeOfGranter() {
+    return view.operators().stream()
+        .flatMap(Optional::stream)
+        .anyMatch(each -> each.id().equals(round.namespace.operator()) && calls.isNodeOf(each));
+  }
+
+  /**
    * Probes with an audit's record, so that an operator which refuses its kind is down. No other
    * operator knows the key yet.
    */
@@ -218,8 +229,9 @@ final class OperatorVisit {
         forwarders.stream()
             .flatMap(other -> calls.toDatabaseThrough(view, operator, other))
             .toList();
+    Deadline ownNodesDeadline = forwarded.isEmpty() ? round.deadline : round.halfTime;
     return OperatorCalls.firstSuccess(
-            calls.toDatabase(view, operator), route -> writeAndRead(route, probe, round.halfTime))
+            calls.toDatabase(view, operator), route -> writeAndRead(route, probe, ownNodesDeadline))
         .or(() ->
             OperatorCalls.firstSuccess(
                 forwarded, route -> writeAndRead(route, probe, round.deadline)));
