@@ -126,14 +126,18 @@ public final class HistoryCheck {
     Set<Outcome> outcomes = new LinkedHashSet<>();
     for (long now : LongStream.concat(LongStream.of(call.earliestMillis()), expiring).toArray()) {
       KeyState live = state.at(now);
+      // A server with a slower clock may still see what has just expired, unless it is overwritten.
+      KeyState onSlowClock = state.at(now - clockSkewMillis);
       for (long reading : readingsThatMatter(call)) {
         for (boolean caps : call.mayCapFieldTtls() ? List.of(true, false) : List.of(false)) {
           Outcome outcome = run(call, live, reading, caps);
-          // After a mere read, a server with a slower clock may still see what has just expired.
-          outcomes.add(
-              outcome.state.equals(live)
-                  ? new Outcome(outcome.replies, state.at(now - clockSkewMillis))
-                  : outcome);
+          if (outcome.state.equals(live)) {
+            outcomes.add(new Outcome(outcome.replies, onSlowClock));
+          } else {
+            outcomes.add(outcome);
+            outcomes.add(
+                new Outcome(outcome.replies, outcome.state.withFieldsExpiredBy(now, onSlowClock)));
+          }
         }
       }
     }

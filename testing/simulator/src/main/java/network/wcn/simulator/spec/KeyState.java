@@ -46,6 +46,17 @@ public record KeyState(KeyType type, SortedMap<String, Entry> entries, long expi
     return new KeyState(type, live, expiresAt);
   }
 
+  /** Returns this hash with those fields of {@code earlier} whose own TTLs end by {@code now}. */
+  KeyState withFieldsExpiredBy(long now, KeyState earlier) {
+    if (type != KeyType.HASH) {
+      return this;
+    }
+    SortedMap<String, Entry> all = new TreeMap<>(earlier.entries);
+    all.values().removeIf(entry -> entry.expiresAt > now);
+    all.putAll(entries);
+    return new KeyState(type, all, expiresAt);
+  }
+
   /** Returns the times at which the key or one of its fields expires. */
   public LongStream expirations() {
     return LongStream.concat(

@@ -78,22 +78,41 @@ class HistoryCheckTest {
 
   @Test
   void whatWasSeenToExpireStaysExpiredUnlessClocksDiffer() {
-    Call onSlowClock =
-        new Call(
-            List.of(List.of("GET", "k")),
-            Optional.of(List.of("a")),
-            Order.LINEARIZABLE,
-            111,
-            112,
-            90,
-            112,
-            List.of(90L),
-            false);
     List<Call> skewed =
-        List.of(call(0, 1, "SET k a PX 100", "OK"), call(90, 110, "GET k", "(nil)"), onSlowClock);
+        List.of(
+            call(0, 1, "SET k a PX 100", "OK"),
+            call(90, 110, "GET k", "(nil)"),
+            onSlowClock("GET k", "a"));
 
     assertThat(HistoryCheck.of(skewed, 0)).isPresent();
     assertThat(HistoryCheck.of(skewed, 30)).isEmpty();
+  }
+
+  @Test
+  void aSlowClockMaySeeAnExpiredFieldAfterAnUpdateOfAnotherOne() {
+    List<Call> skewed =
+        List.of(
+            call(0, 1, "HSET k f a g b h c", "3"),
+            call(2, 3, "HPEXPIREAT k 100 FIELDS 1 f", "[1]"),
+            call(90, 110, "HDEL k f g", "1"),
+            onSlowClock("HGET k f", "a"));
+
+    assertThat(HistoryCheck.of(skewed, 0)).isPresent();
+    assertThat(HistoryCheck.of(skewed, 30)).isEmpty();
+  }
+
+  /** Returns a call at position 111, on a server whose clock may still show 90. */
+  private static Call onSlowClock(String command, String reply) {
+    return new Call(
+        List.of(List.of(command.split(" ", -1))),
+        Optional.of(List.of(reply)),
+        Order.LINEARIZABLE,
+        111,
+        112,
+        90,
+        112,
+        List.of(90L),
+        false);
   }
 
   @Test
