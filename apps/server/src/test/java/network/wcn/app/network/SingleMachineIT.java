@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
+import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
@@ -128,14 +130,37 @@ class SingleMachineIT {
     assertRefused(folder, "was the only replica");
   }
 
+  @Test
+  void aMachineWhoseLoadHasFailedDoesNotStartWithoutItsRecords() throws IOException {
+    String _ =
+        wcn(
+                "network restore %1$s/format-1.wcn --key-file %1$s/owner.key --host 127.0.0.1 --base-port %2$d --out %3$s",
+                "src/test/resources/backup", basePort, folder)
+            .done();
+    Path machine = folder.resolve("127.0.0.1");
+    Path records = machine.resolve("records");
+    byte[] whole = Files.readAllBytes(records);
+    Files.write(records, Arrays.copyOf(whole, whole.length - 1));
+    assertStartFails(machine, StartException.class, "Failed to load");
+
+    Files.delete(records);
+
+    assertRefused(machine, "has not loaded its share of the backup");
+  }
+
   private static void assertRefused(Path machine, String reason) {
+    assertStartFails(machine, ConfigurationException.class, reason);
+  }
+
+  private static void assertStartFails(
+      Path machine, Class<? extends RuntimeException> failure, String reason) {
     MachineSettings settings = MachineSettings.from(new MachineFolder(machine, Map.of()));
     Readiness readiness = new Readiness();
     Lifecycle lifecycle = new Lifecycle(readiness, Ticker.system());
     try {
       assertThat(
               assertThrows(
-                  ConfigurationException.class,
+                  failure,
                   () -> MachineComponent.of(settings).machine().start(lifecycle, readiness)))
           .hasMessageContaining(reason);
     } finally {

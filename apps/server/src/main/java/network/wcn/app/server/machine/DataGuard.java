@@ -40,13 +40,15 @@ final class DataGuard {
 
   /**
    * Fails if restored records are missing. If all replicas of a shard started without them, they
-   * would treat the shard as empty.
+   * would treat the shard as empty. A database that has files may be left from a failed load, but
+   * it starts only after a complete one. The marker alone does not tell, because Kubernetes puts it
+   * back at every start.
    */
   private static void requireRestoredRecords(MachineSettings settings) {
     MachineFolder folder = settings.folder();
     if (folder.has(MachineFolder.AWAITS_RECORDS)
         && !folder.has(MachineFolder.RECORDS)
-        && isEmpty(settings.database().storage().directory())) {
+        && !settings.hasDatabaseStarted()) {
       throw refusal(
           folder.path().resolve(MachineFolder.RECORDS),
           "is missing, and this machine has not loaded its share of the backup",

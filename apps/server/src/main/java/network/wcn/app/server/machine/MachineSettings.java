@@ -125,6 +125,11 @@ public record MachineSettings(
         Collections.unmodifiableMap(files));
   }
 
+  /** Returns whether the database server has ever run. Loading restored records does not count. */
+  boolean hasDatabaseStarted() {
+    return hasDatabaseServed() || databaseIdentity().isPresent();
+  }
+
   /** Returns whether a node has ever used the database. */
   boolean hasDatabaseServed() {
     return switch (new IdentityFile(database.storage().directory()).read()) {
