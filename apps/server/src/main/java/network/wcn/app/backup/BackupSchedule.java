@@ -242,10 +242,15 @@ public final class BackupSchedule {
         .log("The network backup is complete");
   }
 
-  /** Deletes a failed backup, so that retries do not accumulate unreadable files. */
+  /**
+   * Deletes a failed backup, so that retries do not accumulate unreadable files. A verified file of
+   * that name stays: it is from another machine that began in the same second.
+   */
   private static void discard(BackupStore store, BackupName name, IOException cause) {
     try {
-      store.delete(name.file());
+      if (!store.names().contains(name.marker())) {
+        store.delete(name.file());
+      }
     } catch (IOException e) {
       cause.addSuppressed(e);
     }

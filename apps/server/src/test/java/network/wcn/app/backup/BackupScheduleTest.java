@@ -79,6 +79,19 @@ class BackupScheduleTest {
   }
 
   @Test
+  void aFailedBackupLeavesTheVerifiedOneOfAMachineThatBeganInTheSameSecond() throws IOException {
+    assertEquals(List.of(24L, 0L), hoursAfterChecksAt(0, 24));
+    whileWriting =
+        () -> {
+          whileWriting = () -> {};
+          schedule().check();
+          isReadable = false;
+        };
+
+    assertEquals(List.of(48L, 24L), hoursAfterChecksAt(48));
+  }
+
+  @Test
   void ifTheStoreFailsToReturnBackupsTheLatestStaysUnverified() throws IOException {
     isStoreFailing = true;
     BackupSchedule schedule = checkAt(0);
