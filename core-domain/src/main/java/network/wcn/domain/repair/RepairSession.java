@@ -103,7 +103,12 @@ public final class RepairSession {
   /** Empty until the peer has accepted the session. */
   private Optional<RecordRepair> repairRule = Optional.empty();
 
-  private long peerGcHorizonSeconds;
+  /**
+   * The time by which to judge whether the peer may have purged a tombstone. That is its GC
+   * horizon, unless we are overdue there: it may then give us up during this session, and purge all
+   * tombstones that it has kept for us.
+   */
+  private long peerMayPurgeSeconds;
 
   /**
    * Whether the peer may hold values that a majority has deleted and purged without either of us.
@@ -199,7 +204,9 @@ public final class RepairSession {
     if (!(reply instanceof RepairReply.Status status)) {
       return peerFailure(reply);
     }
-    peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
+    long peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
+    peerMayPurgeSeconds =
+        status.history().peer(neighbours.ownSlot()).isOverdue() ? now : peerGcHorizonSeconds;
     mayBothHaveMissedDeletes =
         !neighbours.haveAnyQuorum(slot -> slot == peer)
             && status.history().roundSeconds() + Retention.TOMBSTONE_TTL_SECONDS <= now;
@@ -340,7 +347,7 @@ public final class RepairSession {
     });
     ours.forEach((key, record) -> {
       switch (repair.needOf(
-          key, Optional.ofNullable(theirs.get(key)), record, peerGcHorizonSeconds)) {
+          key, Optional.ofNullable(theirs.get(key)), record, peerMayPurgeSeconds)) {
         case NOTHING -> {}
         case MERGE ->
             isPeerConfirmed &= !OldValues.isPastTombstoneTtl(record.header().version(), now);

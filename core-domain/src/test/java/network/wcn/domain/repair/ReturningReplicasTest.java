@@ -39,6 +39,39 @@ class ReturningReplicasTest {
   }
 
   @ParameterizedTest
+  @ValueSource(ints = {3, 5})
+  void aReplicaThatIsGivenUpDuringItsScanHasNotCaughtUpWithADeletedValue(int replicaCount) {
+    ThreeReplicas network = replicaCount == 3 ? new ThreeReplicas() : ThreeReplicas.withTwoMore();
+    network.write(KEY, network.value());
+    network.settle();
+    network.c.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(7);
+    network.c.missesReadRepairs = true;
+    network.c.stepsPerSecond = 0;
+    network.c.restart();
+    network.settle();
+    network.c.stepsPerSecond = 1;
+    network.passSeconds(replicaCount - 1); // It begins a session with each peer.
+    network.c.stepsPerSecond = 0;
+    assertThat(network.a.records).containsKey(KEY);
+    network.passDays(1);
+    assertThat(network.a.records).isEmpty();
+
+    network.c.stepsPerSecond = 100;
+    network.settle();
+
+    assertThat(network.c.records.values()).anyMatch(record -> record.isLive(network.now));
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.RUNNING);
+
+    network.c.missesReadRepairs = false;
+    network.passSeconds(40);
+
+    assertThat(network.c.records).isEmpty();
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {12, 14})
   void aReplicaWhoseClockWasBehindForHoursCopiesNoDeletedValue(int hours) {
     ThreeReplicas network = new ThreeReplicas();
