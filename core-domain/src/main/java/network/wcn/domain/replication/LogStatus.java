@@ -22,8 +22,9 @@ public record LogStatus(RecordVersion accepted, RecordVersion promised, Holds ho
     /** All of them, or the log has none. */
     ALL,
     SOME,
+    /** None of them. A read also gets this for uncommitted writes that it cannot see. */
     NONE,
-    /** Not checked, because the writes do not affect the request. */
+    /** The log has no writes. Release 0.7.0 also reports this for any that a read cannot see. */
     UNRELATED
   }
 

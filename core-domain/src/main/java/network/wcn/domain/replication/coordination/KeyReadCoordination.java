@@ -226,7 +226,7 @@ final class KeyReadCoordination extends ParentCoordination {
 
   /**
    * Returns whether the replica may have a pending update. Such an update may have seen a record as
-   * live, and may still extend its TTL.
+   * live, and may still extend its TTL or write other records because of it.
    */
   private static boolean mayHavePendingUpdate(Reply reply) {
     LogStatus log = reply.metadata.log();

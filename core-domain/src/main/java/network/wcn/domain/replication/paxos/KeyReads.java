@@ -94,17 +94,21 @@ public final class KeyReads {
   /**
    * Checks the log's writes after the read. If all are missing then, all were missing during the
    * read.
+   *
+   * <p>Writes that the read cannot see count as missing, so that the coordinator knows of their
+   * update. It may depend on a record that has expired since.
    */
   private static LogStatus.Holds holdsAfter(
       Optional<KeyLog> log, KeySelection selection, KeyView view, RecordReader records) {
     if (log.isEmpty()) {
       return LogStatus.Holds.SOME;
     }
-    boolean hasScanned = view.end() != KeyView.End.ENOUGH || !view.leading().isEmpty();
-    if (!log.get().affects(selection, hasScanned)) {
+    if (log.get().writes().isEmpty()) {
       return LogStatus.Holds.UNRELATED;
     }
-    return log.get().heldBy(records::readHeader) == LogStatus.Holds.NONE
+    boolean hasScanned = view.end() != KeyView.End.ENOUGH || !view.leading().isEmpty();
+    return !log.get().affects(selection, hasScanned)
+            || log.get().heldBy(records::readHeader) == LogStatus.Holds.NONE
         ? LogStatus.Holds.NONE
         : LogStatus.Holds.SOME;
   }

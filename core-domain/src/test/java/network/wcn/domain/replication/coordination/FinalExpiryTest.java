@@ -1,0 +1,81 @@
+package network.wcn.domain.replication.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.replication.ReplicaRequest;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Once an atomic read has seen a lease as expired, no update that saw it live takes effect. */
+class FinalExpiryTest {
+  private static final Bytes LEASE = Bytes.utf8("lease");
+  private static final Bytes DATA = Bytes.utf8("data");
+  private static final Bytes OTHER = Bytes.utf8("other");
+  private static final int TTL_SECONDS = 2;
+
+  private final ReplicatedMap hash = new ReplicatedMap();
+
+  FinalExpiryTest() {
+    hash.replicas.replicaCount = 3;
+    hash.update(map -> {
+      map.field(LEASE).set(Bytes.utf8("holder"), hash.in(TTL_SECONDS));
+      map.field(DATA).set(Bytes.utf8("old"), Expiration.NEVER);
+      map.field(OTHER).set(Bytes.empty(), Expiration.NEVER);
+    });
+  }
+
+  /** A read that names no live field scans the map, so every write affects it. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWriteUnderALeaseDoesNotAppearAfterReadsHaveSeenTheLeaseEnd(boolean namesLiveField) {
+    interruptBeforeCommit(writeUnderLease());
+    hash.replicas.now += TTL_SECONDS + 1;
+
+    assertThat(namesLiveField ? hasLeaseBeside(OTHER) : hasLease()).isFalse();
+    String afterLease = data();
+    hash.update(map -> map.field(OTHER).delete());
+
+    assertThat(data()).isEqualTo(afterLease);
+  }
+
+  private KeyDraft writeUnderLease() {
+    return hash.draft(
+        Wanted.NOTHING,
+        map -> {
+          assertThat(map.field(LEASE).exists()).isTrue();
+          map.field(DATA).set(Bytes.utf8("new"), Expiration.NEVER);
+        });
+  }
+
+  private void interruptBeforeCommit(KeyDraft draft) {
+    hash.replicas.isLost =
+        ask ->
+            ask.request() instanceof ReplicaRequest.CommitKey
+                || (ask.request() instanceof ReplicaRequest.AcceptKey accept
+                    && accept.completesQuorum());
+    assertThat(hash.store(draft)).isFalse();
+    hash.replicas.isLost = _ -> false;
+  }
+
+  private boolean hasLease() {
+    return hash.draft(Wanted.fields(List.of(LEASE)), _ -> {}).map().field(LEASE).exists();
+  }
+
+  private boolean hasLeaseBeside(Bytes name) {
+    return hash.draft(Wanted.fields(List.of(LEASE, name)), _ -> {}).map().field(LEASE).exists();
+  }
+
+  private String data() {
+    return hash.draft(Wanted.fields(List.of(DATA)).and(Wanted.VALUES), _ -> {})
+        .map()
+        .field(DATA)
+        .value()
+        .orElseThrow()
+        .toUtf8();
+  }
+}
