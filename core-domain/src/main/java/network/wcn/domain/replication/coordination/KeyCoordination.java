@@ -389,7 +389,10 @@ final class KeyCoordination extends Proposer {
       return;
     }
     List<Long> clocks = promises.stream().map(KeyPromise::clockUnixMillis).toList();
-    long now = ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
+    long now =
+        task instanceof Read
+            ? ReplicaTime.ofRead(clocks, context.nowUnixSeconds())
+            : ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
     KeyViewMerge merge =
         new KeyViewMerge(selection, detail(), viewUnixMillis, context, nested, this::refuse);
     settle(settlements, () -> merge.begin(views, unsettled, view -> decide(log, view, now, votes)));

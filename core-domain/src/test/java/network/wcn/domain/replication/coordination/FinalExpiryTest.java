@@ -7,6 +7,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,32 @@ class FinalExpiryTest {
     hash.update(map -> map.field(OTHER).delete());
 
     assertThat(data()).isEqualTo(afterLease);
+  }
+
+  /** Replicas that differ make the read take a ballot. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void oneFastClockDoesNotEndALeaseThatTheOthersCanRenew(boolean replicasDiffer) {
+    hash.replicas.now += TTL_SECONDS;
+    hash.replicas.clocksAheadMillis.put(0, 400);
+    KeyDraft renewal = renewal();
+    if (replicasDiffer) {
+      hash.replicas.store(
+          ReplicatedMap.KEY.field(DATA),
+          StoredRecord.value(Bytes.utf8("old"), Expiration.NEVER, hash.clientTime()),
+          0);
+    }
+
+    hash.replicas.stop(2);
+    boolean wasLive = hasLeaseBeside(DATA);
+    hash.replicas.stop(0);
+
+    assertThat(hash.store(renewal)).isTrue();
+    assertThat(wasLive).isTrue();
+  }
+
+  private KeyDraft renewal() {
+    return hash.draft(Wanted.NOTHING, map -> map.field(LEASE).expire(hash.in(600)));
   }
 
   private KeyDraft writeUnderLease() {
