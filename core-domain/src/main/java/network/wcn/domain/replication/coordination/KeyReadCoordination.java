@@ -315,11 +315,21 @@ final class KeyReadCoordination extends ParentCoordination {
             context.withPlan(new ReadPlan(plan.order(), plan.first(), hedgeDelay))),
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)
-              && refusal.kind() == Refusal.Kind.DISK_FULL) {
+              && refusal.kind() == Refusal.Kind.DISK_FULL
+              && !mayUndoExpiry(now)) {
             nested.begin(new KeyReadWithoutBallot(selection, now, context), calls::answer);
           } else {
             calls.answer(response);
           }
         });
+  }
+
+  /** Returns whether a record has expired that a pending update may have seen as live. */
+  private boolean mayUndoExpiry(long nowUnixMillis) {
+    Map<Integer, Reply> withoutPendingUpdate = new HashMap<>(replies);
+    withoutPendingUpdate.values().removeIf(KeyReadCoordination::mayHavePendingUpdate);
+    return !context.quorum().isReachedBy(withoutPendingUpdate.keySet())
+        && replies.values().stream()
+            .anyMatch(reply -> hasRecentlyExpired(reply.digest, nowUnixMillis));
   }
 }

@@ -3,12 +3,18 @@ package network.wcn.domain.replication.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.maintenance.DiskBudget;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,6 +70,40 @@ class FinalExpiryTest {
 
     assertThat(hash.store(renewal)).isTrue();
     assertThat(wasLive).isTrue();
+  }
+
+  @Test
+  void aReadOnFullDisksFailsIfTheLeaseMayStillBeRenewed() {
+    SteppedRequest renewal = SteppedRequest.update(hash, 2, renewal(), List.of(0, 1, 2));
+    renewal.deliverTo(0, 1, 0); // Two promises, and the first accept.
+    hash.replicas.now += TTL_SECONDS + 1;
+    fillDisks();
+
+    var read = new Operation.ReadKey(Wanted.fields(List.of(LEASE)).selectionOf(ReplicatedMap.KEY));
+    var response = hash.replicas.run(read, context -> Coordination.of(read, context));
+    hash.replicas.diskLevels.clear();
+
+    assertThat(hasLease()).isTrue();
+    assertThat(response).isEqualTo(StorageResponse.of(Refusal.diskFull()));
+  }
+
+  @Test
+  void anExpiredLeaseIsReadableOnFullDisksThatDiffer() {
+    hash.replicas.now += TTL_SECONDS + 1;
+    IntStream.range(0, 2)
+        .forEach(replica ->
+            hash.replicas.store(
+                ReplicatedMap.KEY.field(LEASE),
+                StoredRecord.value(Bytes.utf8("plain"), hash.in(-1), hash.clientTime()),
+                replica));
+    fillDisks();
+
+    assertThat(hasLease()).isFalse();
+  }
+
+  private void fillDisks() {
+    IntStream.range(0, 3)
+        .forEach(replica -> hash.replicas.diskLevels.put(replica, DiskBudget.Level.NO_WRITES));
   }
 
   private KeyDraft renewal() {
