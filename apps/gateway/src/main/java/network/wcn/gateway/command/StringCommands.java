@@ -181,11 +181,9 @@ final class StringCommands {
   }
 
   static Reply mset(Store store, Arguments arguments) {
-    Expiration expiration = store.defaultExpiration();
     var _ =
         store.each(
-            arguments.pairs(1).entrySet(),
-            pair -> store.setString(pair.getKey(), new Value(pair.getValue(), expiration)));
+            arguments.pairs(1).entrySet(), pair -> store.setString(pair.getKey(), pair.getValue()));
     return Reply.OK;
   }
 }

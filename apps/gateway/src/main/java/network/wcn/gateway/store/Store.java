@@ -266,10 +266,14 @@ public final class Store {
     return hasLinearizableStrings() ? read(key, Wanted.VALUES, steps) : steps.apply(this);
   }
 
-  /** Stores a string and returns it. This is an atomic step only if strings are linearizable. */
-  public Value setString(Bytes key, Value value) {
+  /**
+   * Stores a string with the default TTL, and returns it. This is an atomic step only if strings
+   * are linearizable, and the TTL then counts from the time of that step.
+   */
+  public Value setString(Bytes key, Bytes bytes) {
     Function<Store, Value> write =
         store -> {
+          Value value = new Value(bytes, store.defaultExpiration());
           store.string(key).set(value);
           return value;
         };

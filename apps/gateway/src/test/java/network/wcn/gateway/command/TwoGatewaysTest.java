@@ -14,6 +14,7 @@ import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Store;
@@ -131,6 +132,21 @@ class TwoGatewaysTest {
     assertThat(assertThrows(ErrorReplyException.class, () -> run(one, "INCR s")).getMessage())
         .contains("TRYAGAIN")
         .doesNotContain("may still");
+  }
+
+  @Test
+  void aGatewayWhoseClockIsAheadSetsLinearizableStringsWithTheMaximumTtl() {
+    InMemoryNetwork limited = new InMemoryNetwork(TimeToLive.MAX);
+    try (WcnClient own = limited.connect()) {
+      Store fast =
+          new Store(
+              own.privateNamespace(key),
+              () -> limited.now().plusSeconds(5),
+              new Store.Options(
+                  TimeToLive.MAX, false, false, false, /* hasLinearizableStrings= */ true, false));
+
+      assertEquals(Reply.OK, run(fast, "MSET k v"));
+    }
   }
 
   @Test
