@@ -205,6 +205,20 @@ class AtomicKeysTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"GETSET s new", "SET s new GET"})
+  void aStringIsNotReplacedIfItsOldValueIsTooLargeForTheReply(String request) throws IOException {
+    try (TestGateway small = new TestGateway(Map.of("GATEWAY_MAX_BUFFER_BYTES", "1048576"));
+        RespClient user = small.connect()) {
+      small.app.records().set("s", "v".repeat(300_000), Duration.ofDays(1));
+      // The first atomic command tells the gateway that it may use non-blocking calls.
+      assertEquals(":1", user.call("INCR other"));
+
+      assertThat(user.call(request)).startsWith("-ERR the reply has more than");
+      assertEquals(":300000", user.call("STRLEN s"));
+    }
+  }
+
   @Test
   void aFieldOfTheLargestSizeGetsItsHashsTtl() {
     String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);

@@ -48,7 +48,7 @@ public interface SingleCall {
         case "set" ->
             StringCommands.valueOfPlainSet(store, arguments)
                 .map(value -> set(store, key, value))
-                .or(() -> update(command.withHandler(StringCommands::set), store, arguments));
+                .or(() -> setWithOptions(command, store, arguments));
         case "setex" ->
             Optional.of(
                 set(store, key, StringCommands.valueOfSetex(store, arguments, TimeForm.EX)));
@@ -85,7 +85,17 @@ public interface SingleCall {
     };
   }
 
-  /** Prepares an atomic step. It names no fields, so it never has to be split. */
+  private static Optional<SingleCall> setWithOptions(
+      Command.OfRecords command, Store store, Arguments arguments) {
+    return StringCommands.returnsOldValue(store, arguments)
+        ? Optional.empty()
+        : update(command.withHandler(StringCommands::set), store, arguments);
+  }
+
+  /**
+   * Prepares an atomic step. It names no fields, so it never has to be split. Its reply must hold
+   * no value, whose memory could not be charged before the commit.
+   */
   private static Optional<SingleCall> update(
       Command.OfRecords command, Store store, Arguments arguments) {
     if (!store.isKnownToHaveAtomicKeys()) {
@@ -98,10 +108,7 @@ public interface SingleCall {
           key.startUpdate(step)
               .whenComplete((reply, failure) ->
                   whenEnded.accept(
-                      failure == null
-                          ? metered ->
-                              reply instanceof Reply.Bulk(Bytes old) ? metered.reply(old) : reply
-                          : throwing(errorOfUpdate(failure))));
+                      failure == null ? _ -> reply : throwing(errorOfUpdate(failure))));
     });
   }
 

@@ -117,6 +117,10 @@ final class StringCommands {
     return optionsOfSet(store, arguments).flags().isEmpty();
   }
 
+  static boolean returnsOldValue(Store store, Arguments arguments) {
+    return optionsOfSet(store, arguments).has("get");
+  }
+
   /** Returns what a {@code SET} stores, unless it depends on the old value. */
   static Optional<Value> valueOfPlainSet(Store store, Arguments arguments) {
     return Optional.of(optionsOfSet(store, arguments))
