@@ -190,6 +190,18 @@ class AtomicKeysTest {
   }
 
   @Test
+  void aRenameThatFailsAfterDeletingItsTargetIsNotReportedAsRefused() throws IOException {
+    try (TestGateway lenient = TestGateway.likeRedis();
+        RespClient user = lenient.connect()) {
+      String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);
+      var _ = user.pipeline(List.of("HSET to f 1", "HSET from f " + largest));
+
+      assertThat(user.call("RENAME from to")).startsWith("-UNKNOWN ");
+      assertThat(user.pipeline(List.of("EXISTS to", "EXISTS from"))).containsExactly(":0", ":1");
+    }
+  }
+
+  @Test
   void hgetdelDeletesNothingIfItsReplyIsTooLarge() throws IOException {
     try (TestGateway small = new TestGateway(Map.of("GATEWAY_MAX_BUFFER_BYTES", "1048576"));
         RespClient user = small.connect()) {

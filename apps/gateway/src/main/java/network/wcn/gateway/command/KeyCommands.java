@@ -99,9 +99,14 @@ final class KeyCommands {
     // Not target.set, which would delete a value that has expired only by this gateway's clock.
     string.ifPresentOrElse(
         value -> target.record().set(value.bytes(), value.expiration()), target::delete);
-    store.storedHash(to).delete();
-    hash.ifPresent(fields -> fields.copyTo(store.storedHash(to)));
-    delete(store, from);
+    try {
+      store.storedHash(to).delete();
+      hash.ifPresent(fields -> fields.copyTo(store.storedHash(to)));
+      delete(store, from);
+    } catch (ErrorReplyException | KeyTooLargeException e) {
+      // The target has changed, but these errors would say that nothing has.
+      throw ErrorReplyException.ofPartialWrite(e);
+    }
     return Reply.OK;
   }
 
