@@ -231,6 +231,31 @@ class AtomicKeysTest {
     }
   }
 
+  private void fillNatively(int count) {
+    IntStream.range(0, count)
+        .forEach(i -> gateway.app.records().hset("h", "f" + i, "v", Duration.ofSeconds(100)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 1_024})
+  void persistRemovesTheTtlOfANativeClientsMap(int count) {
+    fillNatively(count);
+
+    assertThat(send("PERSIST h", "TTL h", "PERSIST h")).containsExactly(":1", ":-1", ":0");
+    gateway.network.advance(Duration.ofSeconds(200));
+    assertEquals(":" + count, client.call("HLEN h"));
+  }
+
+  @Test
+  void persistOfALargeMapOfANativeClientIsRefusedUntilTheMapHasItsOwnTtl() {
+    fillNatively(1_025);
+
+    assertThat(client.call("PERSIST h")).startsWith("-NOPERM");
+    assertThat(send("EXPIRE h 100", "PERSIST h")).containsExactly(":1", ":1");
+    gateway.network.advance(Duration.ofSeconds(200));
+    assertEquals(":1025", client.call("HLEN h"));
+  }
+
   @Test
   void aFieldOfTheLargestSizeGetsItsHashsTtl() {
     String largest = "v".repeat(RequestLimits.MAX_RECORD_BYTES - 100);

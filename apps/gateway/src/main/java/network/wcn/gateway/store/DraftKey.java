@@ -49,11 +49,21 @@ record DraftKey(KeyDraft draft) implements Key {
       Cell string = new DraftCell(draft.single(), Optional.empty());
       return condition.expire(string, wanted, Expiration.NEVER).orElseThrow();
     }
-    boolean isAllowed = draft.map().exists() && condition.allows(draft.map().expiration(), wanted);
+    boolean isAllowed = draft.map().exists() && condition.allows(ttlOfMapFor(condition), wanted);
     if (isAllowed) {
       draft.map().expire(wanted);
     }
     return isAllowed;
+  }
+
+  /**
+   * {@code PERSIST} removes whatever {@code TTL} reports. The options of {@code EXPIRE} compare
+   * only the map's own TTL, so that they work on a native client's map of any size.
+   */
+  private Expiration ttlOfMapFor(ExpiryCondition condition) {
+    return condition.equals(ExpiryCondition.HAS_TTL)
+        ? expirationOfMap().filter(Expiration::isExplicit).orElse(Expiration.NEVER)
+        : draft.map().expiration();
   }
 
   @Override
