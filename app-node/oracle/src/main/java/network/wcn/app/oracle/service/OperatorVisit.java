@@ -157,15 +157,21 @@ final class OperatorVisit {
     Optional<AuditRecords.Planned> first = round.plan(slot);
     Operation.Set probe = round.records.probe(view, round.namespace, slot);
     List<Integer> forwarders = drawForwarders();
+    boolean canBlameOperator =
+        first.isPresent() && (isDirect || isNodeOfGranter() || forwarders.size() >= MIN_FORWARDERS);
     Optional<Contact> database =
         first.flatMap(planned ->
-            isDirect ? probeDirectly(planned.write()) : probeDatabase(probe, forwarders));
+            isDirect
+                ? probeDirectly(planned.write())
+                : probeDatabase(probe, canBlameOperator ? forwarders : List.of()));
     Optional<Contact> coordinator =
         OperatorCalls.firstSuccess(
             calls.toCoordinators(view, operator), route -> probeCoordinator(route, probe));
+    if (first.isPresent() && !canBlameOperator && database.isEmpty()) {
+      // A sole forwarder is asked last, so that it cannot use up the coordinator's time.
+      database = probeThrough(forwarders, probe);
+    }
 
-    boolean canBlameOperator =
-        first.isPresent() && (isDirect || isNodeOfGranter() || forwarders.size() >= MIN_FORWARDERS);
     Storage storage = canBlameOperator ? Storage.FAILED : Storage.NOT_ASKED;
     if (!isDirect && database.filter(this::runsJava).isPresent()) {
       // The operator has switched from the reference, so others can now find these records.
@@ -225,16 +231,18 @@ final class OperatorVisit {
   }
 
   private Optional<Contact> probeDatabase(Operation.Set probe, List<Integer> forwarders) {
-    List<Route> forwarded =
-        forwarders.stream()
-            .flatMap(other -> calls.toDatabaseThrough(view, operator, other))
-            .toList();
-    Deadline ownNodesDeadline = forwarded.isEmpty() ? round.deadline : round.halfTime;
+    Deadline ownNodesDeadline = forwarders.isEmpty() ? round.deadline : round.halfTime;
     return OperatorCalls.firstSuccess(
             calls.toDatabase(view, operator), route -> writeAndRead(route, probe, ownNodesDeadline))
-        .or(() ->
-            OperatorCalls.firstSuccess(
-                forwarded, route -> writeAndRead(route, probe, round.deadline)));
+        .or(() -> probeThrough(forwarders, probe));
+  }
+
+  private Optional<Contact> probeThrough(List<Integer> forwarders, Operation.Set probe) {
+    return OperatorCalls.firstSuccess(
+        forwarders.stream()
+            .flatMap(other -> calls.toDatabaseThrough(view, operator, other))
+            .toList(),
+        route -> writeAndRead(route, probe, round.deadline));
   }
 
   private Optional<Contact> writeAndRead(Route route, Operation.Set probe, Deadline deadline) {
@@ -263,9 +271,7 @@ final class OperatorVisit {
       Contact fastest, int drawnForwarder, Operation.Set probe) {
     return fastest.route.forwarder().equals(OptionalInt.of(drawnForwarder))
         ? Optional.of(fastest)
-        : OperatorCalls.firstSuccess(
-            calls.toDatabaseThrough(view, operator, drawnForwarder).toList(),
-            route -> writeAndRead(route, probe, round.deadline));
+        : probeThrough(List.of(drawnForwarder), probe);
   }
 
   /**
