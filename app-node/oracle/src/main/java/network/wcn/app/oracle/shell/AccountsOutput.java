@@ -9,21 +9,19 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.OperatorAccount;
 import network.wcn.domain.incentive.OwnWord;
 
 /**
  * Prints an epoch's computed accounts, and compares their hash with the chain's.
  *
- * @param samples the samples from which the accounts were computed
  * @param hash empty if the contracts are too old to store one
  * @param chainHash empty if the chain has no report with accounts
  */
 record AccountsOutput(
     Epoch epoch,
     List<OperatorAccount> accounts,
-    List<EpochSamples> samples,
+    Signers signers,
     Optional<Bytes> hash,
     Optional<Bytes> chainHash,
     boolean isVoided) {
@@ -52,7 +50,7 @@ record AccountsOutput(
             "hours",
             "rejected"));
     accounts.forEach(account -> lines.add(row(account)));
-    lines.add(ReportOutput.oraclesLine(samples));
+    lines.add(signers.line());
     hash.ifPresent(own -> lines.add("Hash: " + hex(own)));
     lines.add(
         matches
@@ -69,7 +67,7 @@ record AccountsOutput(
         new JsonObject()
             .put("epoch", epoch.number())
             .put("operators", accounts.stream().map(AccountsOutput::json).toList())
-            .put("signers", ReportOutput.signers(samples))
+            .put("signers", signers.peerIds())
             .put("hash", hash.map(AccountsOutput::hex))
             .put("chain_hash", chainHash.map(AccountsOutput::hex))
             .put("matches", matches)

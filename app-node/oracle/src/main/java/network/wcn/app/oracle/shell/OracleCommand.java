@@ -146,8 +146,9 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
               epoch, accepted.map(AcceptedReport::hash), () -> existingStore(settings, contracts));
       Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
       AuditedReport report = reporter.recompute(epoch, samples);
+      Signers signers = Signers.of(samples, accepted.isPresent(), settings.rewards());
       return new ReportOutput(
-              report, reporter.hash(report), samples, accepted, chain.isVoided(epoch))
+              report, reporter.hash(report), signers, accepted, chain.isVoided(epoch))
           .print(output);
     }
   }
@@ -175,7 +176,8 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
           reporter(settings, contracts, Reporter.Keys.NONE).compute(epoch, samples);
       Optional<Bytes> hash = chain.penalties().map(reader -> reader.accountsHash(report));
       boolean isVoided = reportHash.isPresent() && chain.isVoided(epoch);
-      return new AccountsOutput(epoch, report.accounts(), samples, hash, chainHash, isVoided)
+      Signers signers = Signers.of(samples, reportHash.isPresent(), settings.rewards());
+      return new AccountsOutput(epoch, report.accounts(), signers, hash, chainHash, isVoided)
           .print(output);
     }
   }

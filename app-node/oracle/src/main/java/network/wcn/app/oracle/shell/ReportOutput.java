@@ -11,18 +11,13 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
-import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.Scores;
 
-/**
- * Prints a computed report, and compares its hash with the chain's.
- *
- * @param samples the samples from which the report was computed
- */
+/** Prints a computed report, and compares its hash with the chain's. */
 record ReportOutput(
     AuditedReport audited,
     Bytes hash,
-    List<EpochSamples> samples,
+    Signers signers,
     Optional<AcceptedReport> accepted,
     boolean isVoided) {
   /** Prints the report, and returns the exit status. */
@@ -56,7 +51,7 @@ record ReportOutput(
               .put("failed_audits_bps", audited.failedAuditsBps(entry.id())));
     }
     Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
-    lines.add(oraclesLine(samples));
+    lines.add(signers.line());
     lines.add("Hash: 0x" + hash.toHex());
     lines.add(
         matches
@@ -73,26 +68,11 @@ record ReportOutput(
         new JsonObject()
             .put("epoch", report.epoch().number())
             .put("operators", entries)
-            .put("signers", signers(samples))
+            .put("signers", signers.peerIds())
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)
             .put("matches", matches)
             .put("voided", isVoided));
     return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
-  }
-
-  static List<String> signers(List<EpochSamples> samples) {
-    return samples.stream()
-        .flatMap(oracle -> oracle.signature().stream())
-        .map(signature -> signature.oracle().toString())
-        .toList();
-  }
-
-  static String oraclesLine(List<EpochSamples> samples) {
-    List<String> signers = signers(samples);
-    return "Oracles: "
-        + samples.size()
-        + "; samples signed by: "
-        + (signers.isEmpty() ? "none" : String.join(", ", signers));
   }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.command.CommandShell;
@@ -18,6 +19,7 @@ import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
+import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OracleQuorum;
@@ -128,6 +130,35 @@ class AccountsIT {
     assertThat(accounts.status()).isOne();
     assertThat(accounts.out()).contains("a DIFFERENT hash");
     assertThat(oracle("report", "--samples", file).out()).contains("The chain has the same hash.");
+  }
+
+  @Test
+  void samplesSignedEarlyOrForAnotherNetworkAttestNoReport() throws IOException {
+    OperatorId rewards =
+        Objects.requireNonNull(contracts.addresses().get(IncentiveContract.REWARDS));
+    OperatorId otherNetwork = ChainSigner.of(ORACLE_KEY).account();
+    SecretKey accuser = SecretKey.random();
+    var empty = new EpochSamples(EPOCH, Map.of());
+    EpochSamples accusation = empty.with(0, Map.of(1L, OptionalLong.empty()));
+    List<EpochSamples> samples =
+        List.of(
+            SamplesCodec.sign(accusation, accuser, rewards, EPOCH.end()),
+            SamplesCodec.sign(empty, SecretKey.random(), rewards, EPOCH.start()),
+            SamplesCodec.sign(empty, SecretKey.random(), otherNetwork, EPOCH.end()));
+    String file = saved(SamplesCodec.encode(samples));
+    assertThat(oracle("report", "--samples", file, "--json").json().path("signers")).hasSize(3);
+
+    CallReceipt _ =
+        contracts.submit(
+            new IncentiveCall.SubmitAuditedReport(
+                reporter().compute(EPOCH, samples), 1, List.of()));
+
+    for (String command : List.of("report", "accounts")) {
+      assertThat(oracle(command, "--samples", file).out())
+          .contains(
+              "The chain has the same hash.",
+              "Oracles: 3; samples signed by: " + accuser.peerId() + "\n");
+    }
   }
 
   @Test
