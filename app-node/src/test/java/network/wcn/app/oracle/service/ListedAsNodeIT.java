@@ -111,7 +111,7 @@ class ListedAsNodeIT {
         RpcLink.class,
         (_, method, arguments) ->
             Set.of("isOpen", "awaitOpen").contains(method.getName())
-                ? Boolean.FALSE
+                ? false
                 : ForwardedAudits.call(real, method, arguments));
   }
 }
