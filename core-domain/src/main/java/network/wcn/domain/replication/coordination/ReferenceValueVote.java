@@ -83,8 +83,12 @@ final class ReferenceValueVote {
       return Optional.of(replies);
     }
     // A value with one holder is also contested by the replicas that may lack its TTL change.
-    Set<Integer> lacking = lacking(newestStates.getFirst(), replies);
-    boolean isAlone = newestStates.size() == 1 && lacking.size() == replies.size() - 1;
+    // Other replicas may have that change without any value, as a joiner does before its copy.
+    ReplicaState mergeWinner =
+        Collections.max(
+            newestStates, Comparator.comparing(state -> headerOf(state).payloadVersion()));
+    Set<Integer> lacking = lacking(mergeWinner, replies);
+    boolean isAlone = lacking.size() == replies.size() - 1;
     List<ReplicaState> rivals = isAlone ? newestFirst(renewed) : newestStates;
     if (rivals.stream().map(ReferenceValueVote::valueOf).distinct().count() == 1) {
       return Optional.of(replies);

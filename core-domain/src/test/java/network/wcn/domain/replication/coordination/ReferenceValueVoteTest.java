@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -359,5 +360,32 @@ class ReferenceValueVoteTest {
 
     assertEquals(new Answer.Found(Optional.empty()), group.answer());
     assertThat(group.replica(1).single).isEmpty();
+  }
+
+  /** Only replica 0 is stale. Replica 5 joins, and has not copied the value yet. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTtlChangeThatHasReachedOnlyAJoinerDoesNotSpreadAStaleValue(boolean hasReachedJoiner) {
+    ReplicaGroup moving = new ReplicaGroup(6);
+    moving.makePlain(0);
+    moving.store(single(), value("stale", 1), 0);
+    moving.store(single(), value("acknowledged", 2), 1, 2, 3, 4);
+    moving.store(single(), NEW_EXPIRATION, 0, 1, 2, 3, 4);
+    if (hasReachedJoiner) {
+      moving.store(
+          single(), StoredRecord.bareExpiration(new Expiration(NOW + 3_000), version(4)), 5);
+    }
+
+    moving.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 3, 5)));
+    moving.deliver(5, 0, 1, 2, 3, 4);
+    moving.settle();
+
+    assertEquals(
+        "acknowledged", ((Answer.Found) moving.answer()).record().orElseThrow().value().toUtf8());
+    assertThat(IntStream.rangeClosed(1, 5))
+        .map(replica -> moving.replica(replica).single.orElseThrow().payload().toUtf8())
+        .containsOnly("acknowledged");
   }
 }
