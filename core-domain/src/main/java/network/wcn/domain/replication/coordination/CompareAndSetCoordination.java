@@ -224,27 +224,30 @@ final class CompareAndSetCoordination extends Proposer {
         areVotesCurrent
             && !needsValue
             && digests.stream().map(log::appliedTo).distinct().count() == 1;
+    ReferenceReplies referenceReplies = new ReferenceReplies(promises.granted());
     if (arePromisesEnough) {
-      decide(log, digests, lacksMap, promises);
+      decide(log, digests, lacksMap, promises, referenceReplies);
       return;
     }
     readRecord(
-        promises,
+        referenceReplies,
         record ->
             decide(
                 log,
                 List.of(needsValue ? record : record.map(DecisionLog::digestOf)),
                 lacksMap,
-                promises));
+                promises,
+                referenceReplies));
   }
 
   /** Reads the record as a plain read does. A field whose map has expired reads as a tombstone. */
-  private void readRecord(BallotRound promises, Consumer<Optional<StoredRecord>> whenRead) {
+  private void readRecord(
+      ReferenceReplies referenceReplies, Consumer<Optional<StoredRecord>> whenRead) {
     List<Optional<StoredRecord>> results = new ArrayList<>(1);
     Supplier<Coordination> read =
         () ->
             new StoredRecordCoordination(
-                write.recordKey(), promises.granted(), context, results::add);
+                write.recordKey(), referenceReplies, context, results::add);
     if (write.recordKey() instanceof RecordKey.Field field) {
       MapHeaderAgreement ofField = MapHeaderAgreement.ofStored(field.map(), context, read);
       settle(
@@ -265,10 +268,22 @@ final class CompareAndSetCoordination extends Proposer {
       DecisionLog log,
       List<Optional<StoredRecord>> digests,
       boolean lacksMap,
-      BallotRound promises) {
+      BallotRound promises,
+      ReferenceReplies referenceReplies) {
+    long now = context.nowUnixSeconds();
     Observed observed =
         new Observed(digests.getFirst(), lacksMap, excludesReference || promises.haveAllVoted());
-    DecisionLog.Proposal proposal = rule.decide(log, observed, context.nowUnixSeconds());
+    DecisionLog.Proposal proposal = rule.decide(log, observed, now);
+    Optional<StoredRecord> newWrite =
+        proposal.log().write().filter(record -> !log.write().equals(Optional.of(record)));
+    if (observed.digest().stream().noneMatch(record -> record.isLive(now))
+        && newWrite.stream()
+            .anyMatch(record -> referenceReplies.wouldLoseToHiddenValue(record, now))) {
+      refuse(
+          Refusal.network(
+              "a minority of the replicas has a recent value that may be deleted; retry, for up to five minutes"));
+      return;
+    }
     if (deferForTurn(
         request.map(operation -> log.delayOf(proposal, operation.turn())).orElse(Duration.ZERO))) {
       return;

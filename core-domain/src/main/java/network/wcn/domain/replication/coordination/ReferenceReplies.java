@@ -70,6 +70,18 @@ final class ReferenceReplies {
         .max(Comparator.comparing(record -> record.header().version()));
   }
 
+  /**
+   * Returns whether {@code write} would lose to a value in the promises, after the read has found
+   * none. A majority may have deleted that value without leaving a tombstone to raise the write's
+   * version. The value may also be a plain write in flight, so the write must not override it.
+   */
+  boolean wouldLoseToHiddenValue(StoredRecord write, long nowUnixSeconds) {
+    return hasUsedPlainReply
+        && digests()
+            .filter(digest -> digest.isLive(nowUnixSeconds))
+            .anyMatch(digest -> !write.header().version().isAfter(digest.header().version()));
+  }
+
   private Stream<StoredRecord> digests() {
     return promises.values().stream().flatMap(vote -> vote.digest().stream());
   }

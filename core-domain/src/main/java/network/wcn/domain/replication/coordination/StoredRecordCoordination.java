@@ -30,8 +30,16 @@ final class StoredRecordCoordination extends Coordination {
       Map<Integer, Vote> votes,
       CoordinationContext context,
       Consumer<Optional<StoredRecord>> whenRead) {
+    this(key, new ReferenceReplies(votes), context, whenRead);
+  }
+
+  StoredRecordCoordination(
+      RecordKey key,
+      ReferenceReplies referenceReplies,
+      CoordinationContext context,
+      Consumer<Optional<StoredRecord>> whenRead) {
     super(context);
-    this.referenceReplies = new ReferenceReplies(votes);
+    this.referenceReplies = referenceReplies;
     this.read =
         new MergedRecordRead(
             key,

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class CompareAndSetCoordinationTest {
   private static final long MICROS = VotingReplicas.NOW * 1_000_000;
+  private static final long FIVE_MINUTES_MICROS = 300_000_000;
   private static final RecordKey LOCK = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("lock"));
 
   private final VotingReplicas replicas = new VotingReplicas();
@@ -162,9 +163,26 @@ class CompareAndSetCoordinationTest {
   @Test
   void aValueWhoseDeleteOneSwitchedReplicaHasMissedCountsAsAbsent() {
     switchThreeOperators();
-    replicas.store(LOCK, value("stale", 0), 0);
+    replicas.store(LOCK, value("stale", -FIVE_MINUTES_MICROS), 0);
 
     assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(5, holders("by 1"));
+  }
+
+  /**
+   * Replicas 2, 3 and 4 have acknowledged a delete. Then 2 has switched, and lost its tombstone.
+   */
+  @Test
+  void aWriteIsRefusedWhileItWouldLoseToAValueThatTheReferenceHasDeleted() {
+    replicas.ofEarlierRelease.addAll(List.of(3, 4));
+    replicas.switchedToday.add(2);
+    replicas.store(LOCK, value("deleted", -FIVE_MINUTES_MICROS + 10), 0, 1);
+
+    assertTrue(replicas.refusalOf(take(1)).isNetwork());
+    assertEquals(0, holders("by 1"));
+
+    assertEquals(Outcome.APPLIED, outcomeOf(11));
+    assertEquals(5, holders("by 11"));
   }
 
   @Test
