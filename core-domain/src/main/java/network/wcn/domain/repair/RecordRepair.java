@@ -4,7 +4,6 @@ import java.util.Optional;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.record.OldValues;
-import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceRecords;
@@ -59,11 +58,10 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     }
     StoredRecord merged = own.map(other::merge).orElse(other);
     boolean isVerified = key.namespace().isVerified();
-    boolean hasValue =
-        own.filter(record -> record.header().kind() == PayloadKind.VALUE).isPresent();
+    // An expired value does not rule out a purged tombstone: shard copies store it without a vote.
+    boolean hasValue = own.filter(record -> record.isLive(nowUnixSeconds)).isPresent();
     boolean isRelevant =
-        isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds)
-            || (!isVerified && own.filter(record -> record.isLive(nowUnixSeconds)).isPresent());
+        isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds) || (!isVerified && hasValue);
     if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
       return Need.NOTHING;
     }

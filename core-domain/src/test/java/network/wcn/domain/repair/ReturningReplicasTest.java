@@ -71,6 +71,29 @@ class ReturningReplicasTest {
     assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
   }
 
+  @Test
+  void anExpiredValueThatThePeersHaveCopiedDoesNotHideThatOursWasDeleted() {
+    ThreeReplicas network = ThreeReplicas.withTwoMore();
+    StoredRecord expiring =
+        StoredRecord.value(Bytes.empty(), new Expiration(network.now + 60), network.version());
+    network.write(KEY, network.value());
+    network.settle();
+    network.c.isUp = false;
+    network.write(KEY, StoredRecord.tombstone(network.version()));
+    network.passDays(9);
+    assertThat(network.a.records).isEmpty();
+    // A migration has copied the earlier value from another replica that was away.
+    network.write(KEY, expiring);
+    network.all.forEach(member -> member.compacts = false);
+
+    network.c.missesReadRepairs = true;
+    network.c.restart();
+    network.settle();
+
+    assertThat(network.c.records.values()).anyMatch(record -> record.isLive(network.now));
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.RUNNING);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {12, 14})
   void aReplicaWhoseClockWasBehindForHoursCopiesNoDeletedValue(int hours) {

@@ -145,6 +145,7 @@ final class ThreeReplicas {
     boolean isBehindFirewall;
     boolean missesReadRepairs;
     boolean isUp = true;
+    boolean compacts = true;
     int rowsSent;
     int stepsPerSecond = 100;
     int pageRecords = RepairScan.PAGE_RECORDS;
@@ -179,9 +180,11 @@ final class ThreeReplicas {
       GcCutoff cutoff = gc.tick(++uptime, now, now, health);
       origin = gc.renewed(origin, now);
       gc.noteOrigin(origin, now);
-      records
-          .values()
-          .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE);
+      if (compacts) {
+        records
+            .values()
+            .removeIf(record -> cutoff.verdictOn(record.header()) == Retention.Verdict.REMOVE);
+      }
       IntPredicate isReachable = slot -> all.get(slot).isUp && !all.get(slot).isBehindFirewall;
       missedWrites.noteAbsences(driver.neighbours(), isReachable);
       PeerReports.Delivery delivery = collectReports(isReachable);
