@@ -199,12 +199,12 @@ public final class SimulatedNode {
 
   /**
    * Returns the real owner of the nodes that slot {@code replica} lists, since an operator may list
-   * another's nodes. Empty if none is usable.
+   * another's nodes. Empty if none is usable, or if this node's view lacks the slot.
    */
   public OptionalInt nodeOwnerOf(int replica) {
     boolean hasUsableNodes =
         ownershipChecks.map(known -> !known.owners().nodesOf(view, replica).isEmpty()).orElse(true);
-    return hasUsableNodes
+    return hasUsableNodes && replica < view.contract().operatorSlots().size()
         ? OptionalInt.of(SimulatedChain.listedIn(view.contract(), replica))
         : OptionalInt.empty();
   }
