@@ -387,8 +387,10 @@ public final class RepairSession {
       } else if (!isOutvoted(dispute.record, found)) {
         missed.add(new RepairReply.Row(dispute.key, dispute.record));
       } else {
-        // The next session shows whether the read has corrected the peer's copy.
+        // The next session shows whether the read has corrected the peer's copy, and whether we
+        // have the value that replaces it.
         isPeerConfirmed = false;
+        hasFetchedAll &= !(found.isPresent() && isReplaceable(dispute.record.header(), found));
       }
     }
     if (responses.stream().allMatch(StorageResponse.Refused.class::isInstance)) {

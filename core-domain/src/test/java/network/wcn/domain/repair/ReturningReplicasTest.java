@@ -39,6 +39,36 @@ class ReturningReplicasTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplicaHasNotCaughtUpWhileItLacksTheValueThatWonAVote(boolean hasLaterWriteFailed) {
+    ThreeReplicas network = new ThreeReplicas();
+    network.settle();
+    network.c.health = DatabaseGc.Health.DISK_FULL;
+    StoredRecord acknowledged = network.value();
+    network.a.records.put(KEY, acknowledged);
+    network.b.records.put(KEY, acknowledged);
+    // The full replica's GC goes on, so it needs a vote on the value once it has room.
+    network.passDays(2);
+    network.a.replies = _ -> new RepairReply.Failed("it is busy with an earlier request");
+    if (hasLaterWriteFailed) {
+      network.a.records.put(
+          KEY, StoredRecord.value(Bytes.utf8("later"), Expiration.NEVER, network.version()));
+    }
+
+    network.c.health = DatabaseGc.Health.OK;
+    network.settle();
+
+    assertThat(network.c.catchUp() == CatchUp.COMPLETE)
+        .isEqualTo(network.c.records.containsKey(KEY));
+
+    network.a.replies = reply -> reply;
+    network.passSeconds(40);
+
+    assertThat(network.c.records).isEqualTo(network.a.records);
+    assertThat(network.c.catchUp()).isEqualTo(CatchUp.COMPLETE);
+  }
+
+  @ParameterizedTest
   @ValueSource(ints = {3, 5})
   void aReplicaThatIsGivenUpDuringItsScanHasNotCaughtUpWithADeletedValue(int replicaCount) {
     ThreeReplicas network = replicaCount == 3 ? new ThreeReplicas() : ThreeReplicas.withTwoMore();
