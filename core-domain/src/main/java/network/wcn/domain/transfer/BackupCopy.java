@@ -18,6 +18,8 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -36,10 +38,13 @@ public final class BackupCopy {
   private final SortedMap<Integer, ShardSet> sources = new TreeMap<>();
   private final Map<ShardId, ShardCopy> copies = new HashMap<>();
   private final Set<State> storedStates = new HashSet<>();
+  private final long nowUnixSeconds;
 
   private record State(RecordKey key, RecordHeader header, long payloadHash) {}
 
-  private BackupCopy() {}
+  private BackupCopy(long nowUnixSeconds) {
+    this.nowUnixSeconds = nowUnixSeconds;
+  }
 
   /** Returns all shards, in parts whose keys fit into memory. */
   public static List<ShardSet> parts() {
@@ -66,7 +71,7 @@ public final class BackupCopy {
       ToLongBiFunction<Integer, ShardId> vouchedSeconds,
       boolean mayLackTombstones,
       long nowUnixSeconds) {
-    BackupCopy backup = new BackupCopy();
+    BackupCopy backup = new BackupCopy(nowUnixSeconds);
     for (ShardId shard : shards.stream().toList()) {
       ReplicaSet replicas = keyspace.replicas(shard);
       List<Integer> sourceSlots =
@@ -107,14 +112,32 @@ public final class BackupCopy {
     return Collections.unmodifiableSortedMap(sources);
   }
 
-  /** Handles a record that {@code source} has sent, and returns whether it goes into the backup. */
-  public boolean shouldStore(int source, RecordKey key, StoredRecord record) {
+  /** Handles a record that {@code source} has sent, and returns what goes into the backup. */
+  public Optional<StoredRecord> toStore(int source, RecordKey key, StoredRecord record) {
     ShardCopy copy = Objects.requireNonNull(copies.get(ShardId.of(key.key())));
-    return copy.toStore(new ShardCopy.Pass.Copy(source), key, record).isPresent()
-        && storedStates.add(
-            new State(
-                key,
-                record.header(),
-                Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray())));
+    return copy.toStore(new ShardCopy.Pass.Copy(source), key, record)
+        .filter(kept -> storedStates.add(stateOf(key, kept)))
+        .map(kept -> withPurgePending(key, kept));
+  }
+
+  private static State stateOf(RecordKey key, StoredRecord record) {
+    return new State(
+        key, record.header(), Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray()));
+  }
+
+  /**
+   * Makes the restored network repeat a map's purge. A finished purge lets the header expire,
+   * because a quorum has the tombstones of the hidden fields. The backup may lack those: it may
+   * have read that quorum before the purge, and the header from a replica that has missed them.
+   */
+  private StoredRecord withPurgePending(RecordKey key, StoredRecord record) {
+    if (MapHeader.mapOf(key).isEmpty() || !record.isLive(nowUnixSeconds)) {
+      return record;
+    }
+    MapState map = MapState.of(Optional.of(record));
+    return map.purge() == MapState.Purge.DONE && !map.header().clearedAt().isNone()
+        ? new MapState(map.header(), map.ttl(), MapState.Purge.PENDING)
+            .toRecord(record.header().version())
+        : record;
   }
 }

@@ -41,23 +41,23 @@ class BackupCopyTest {
   @Test
   void eachStateOfARecordIsKeptOnce() {
     BackupCopy copy = without();
-    assertTrue(copy.shouldStore(0, KEY, value("a", 1)));
-    assertFalse(copy.shouldStore(1, KEY, value("a", 1)));
-    assertTrue(copy.shouldStore(2, KEY, value("b", 1)));
+    assertTrue(copy.toStore(0, KEY, value("a", 1)).isPresent());
+    assertFalse(copy.toStore(1, KEY, value("a", 1)).isPresent());
+    assertTrue(copy.toStore(2, KEY, value("b", 1)).isPresent());
   }
 
   @Test
   void anOldValueNeedsAMajorityOfHolders() {
     BackupCopy copy = without();
-    assertFalse(copy.shouldStore(0, KEY, value("a", 48)));
-    assertTrue(copy.shouldStore(2, KEY, value("a", 48)));
+    assertFalse(copy.toStore(0, KEY, value("a", 48)).isPresent());
+    assertTrue(copy.toStore(2, KEY, value("a", 48)).isPresent());
   }
 
   @Test
   void aReplicaThatIsDownMayBeTheOtherHolder() {
     BackupCopy copy = without(1);
     assertEquals(Map.of(0, SHARD, 2, SHARD), copy.sources());
-    assertTrue(copy.shouldStore(0, KEY, value("a", 48)));
+    assertTrue(copy.toStore(0, KEY, value("a", 48)).isPresent());
   }
 
   @Test
@@ -66,8 +66,8 @@ class BackupCopyTest {
         BackupCopy.of(THREE, SHARD, Set.of(1), (slot, _) -> slot == 2 ? NOW : 0, false, NOW)
             .orElseThrow();
 
-    assertFalse(copy.shouldStore(0, KEY, value("deleted", 48)));
-    assertTrue(copy.shouldStore(0, KEY, value("recent", 1)));
+    assertFalse(copy.toStore(0, KEY, value("deleted", 48)).isPresent());
+    assertTrue(copy.toStore(0, KEY, value("recent", 1)).isPresent());
   }
 
   @Test

@@ -132,7 +132,9 @@ final class Copies {
               .export(key -> source.getValue().contains(ShardId.of(key.key())));
       restored.loadIgnoringSpace(
           records.stream()
-              .filter(each -> backup.shouldStore(source.getKey(), each.key(), each.record()))
+              .flatMap(each ->
+                  backup.toStore(source.getKey(), each.key(), each.record()).stream()
+                      .map(kept -> new SimulatedDatabase.ExportedRecord(each.key(), kept)))
               .toList());
     }
     return restored.store;

@@ -162,11 +162,9 @@ public final class NetworkReader implements AutoCloseable {
                 ticker)
             .read(
                 source.getValue(),
-                (frame, key, record) -> {
-                  if (copy.shouldStore(slot, key, record)) {
-                    receiver.accept(frame);
-                  }
-                });
+                (_, key, record) ->
+                    copy.toStore(slot, key, record)
+                        .ifPresent(kept -> receiver.accept(DataItem.Frame.of(key, kept))));
       } catch (ShardReader.MissedException e) {
         recordFailure(view, slot, e);
         return false;
