@@ -31,6 +31,14 @@ public final class ReferenceRecords {
   }
 
   /**
+   * Returns whether a record is left out of a copy into the reference, which imports a mere TTL
+   * change as a delete. That delete would win over the value from any other replica.
+   */
+  public static boolean wouldBecomeDelete(RecordHeader header) {
+    return header.kind() == PayloadKind.NONE;
+  }
+
+  /**
    * Returns whether only a majority can tell which of two copies is right, because the winner may
    * owe its version to a TTL change.
    *

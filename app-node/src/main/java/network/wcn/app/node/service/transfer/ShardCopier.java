@@ -23,6 +23,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
@@ -68,6 +69,13 @@ final class ShardCopier implements AutoCloseable {
 
   /** Why the operator of slot {@code source} did not send its part of a copy. */
   record Failure(int source, Miss miss) {}
+
+  /** Which implementation the operator's own database runs. */
+  enum Target {
+    OURS,
+    /** Also a release before 0.6.0, which cannot be distinguished from the reference. */
+    REFERENCE
+  }
 
   ShardCopier(
       ClusterLinks sources,
@@ -166,7 +174,18 @@ final class ShardCopier implements AutoCloseable {
         throw new TransferException(e.miss().why(), e);
       }
     }
-    return copy(attempt.shards(), copy, links, effect.keyspaceVersion());
+    return copy(attempt.shards(), copy, links, effect.keyspaceVersion(), targetIn(view));
+  }
+
+  private Target targetIn(ClusterView view) {
+    try {
+      return statuses.ask(database, view.releases()) instanceof RepairReply.Status
+          ? Target.OURS
+          : Target.REFERENCE;
+    } catch (MissedException e) {
+      throw new TransferException(
+          "the operator's own database sends no status: " + e.miss().why(), e);
+    }
   }
 
   private void reportReferenceOrigin(ShardSet shards) throws MissedException {
@@ -183,7 +202,11 @@ final class ShardCopier implements AutoCloseable {
    * space.
    */
   private Optional<Failure> copy(
-      ShardSet shards, ShardCopy copy, Map<Pass, RpcLink> links, long keyspaceVersion) {
+      ShardSet shards,
+      ShardCopy copy,
+      Map<Pass, RpcLink> links,
+      long keyspaceVersion,
+      Target target) {
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data"
@@ -193,7 +216,8 @@ final class ShardCopier implements AutoCloseable {
     for (Pass pass : copy.passes()) {
       try {
         isStored &=
-            runPass(copy, pass, links.getOrDefault(pass, database), shards, keyspaceVersion);
+            runPass(
+                copy, pass, links.getOrDefault(pass, database), shards, keyspaceVersion, target);
       } catch (MissedException e) {
         if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_SHARDS)) {
           return failureOf(pass, e.miss());
@@ -223,7 +247,8 @@ final class ShardCopier implements AutoCloseable {
    * the result. Returns false if it had no space for some records.
    */
   @CanIgnoreReturnValue
-  boolean runPass(ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion)
+  boolean runPass(
+      ShardCopy copy, Pass pass, RpcLink link, ShardSet shards, long keyspaceVersion, Target target)
       throws MissedException {
     ShardReader reader =
         new ShardReader(link, keyspaceVersion, scopeOf(copy, pass), timeouts, ticker);
@@ -242,6 +267,8 @@ final class ShardCopier implements AutoCloseable {
             }
 
             copy.toStore(pass, key, record)
+                .filter(stored ->
+                    target == Target.OURS || !ReferenceRecords.wouldBecomeDelete(stored.header()))
                 .map(stored -> stored.equals(record) ? frame : DataItem.Frame.of(key, stored))
                 .ifPresent(writer::write);
           });

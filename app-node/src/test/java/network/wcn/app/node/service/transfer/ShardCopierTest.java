@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -24,6 +25,7 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
@@ -33,6 +35,9 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
@@ -71,6 +76,14 @@ class ShardCopierTest {
       keys(SHARDS::contains).limit(3).map(ShardCopierTest::record).toList();
   private static final DataItem.Frame OF_ANOTHER_SHARD =
       record(keys(shard -> shard.compareTo(RANGE.last()) > 0).findFirst().orElseThrow());
+  private static final RepairReply STATUS =
+      new RepairReply.Status(
+          1,
+          0,
+          new RepairHistory(0, /* isMigrating= */ false, new TreeMap<>(), 0, 0, 0),
+          RepairProgress.NONE,
+          DatabaseGc.Health.OK,
+          /* isCallerLeader= */ false);
 
   private Optional<ShardCopier> fetcher = Optional.empty();
   private long nowNanos;
@@ -150,7 +163,8 @@ class ShardCopierTest {
     ShardCopy copy = copy(shards, OptionalInt.of(0), 0);
     try {
       copier(FakeLink.streaming(database))
-          .runPass(copy, copy.passes().getFirst(), source, shards, VERSION);
+          .runPass(
+              copy, copy.passes().getFirst(), source, shards, VERSION, ShardCopier.Target.OURS);
       return Optional.empty();
     } catch (ShardReader.MissedException e) {
       return Optional.of(e.miss());
@@ -172,7 +186,7 @@ class ShardCopierTest {
     RpcLink source = FakeLink.streaming(sendingAllAnd(item(new DataItem.Done(3))));
 
     copier(FakeLink.streaming(database))
-        .runPass(copy, copy.passes().getFirst(), source, SHARDS, VERSION);
+        .runPass(copy, copy.passes().getFirst(), source, SHARDS, VERSION, ShardCopier.Target.OURS);
 
     assertEquals(List.of(), database.sent());
     assertEquals(3, fetcher.orElseThrow().records());
@@ -185,7 +199,13 @@ class ShardCopierTest {
     QueuedFrames writes = sending(STORED);
 
     copier(FakeLink.streaming(writes))
-        .runPass(copy, copy.passes().getLast(), FakeLink.streaming(own), SHARDS, VERSION);
+        .runPass(
+            copy,
+            copy.passes().getLast(),
+            FakeLink.streaming(own),
+            SHARDS,
+            VERSION,
+            ShardCopier.Target.OURS);
 
     assertTrue(DataTransferCodec.decodeRequest(own.sent().getFirst()).allowsIncomplete());
     for (int i = 0; i < RECORDS.size(); i++) {
@@ -374,7 +394,8 @@ class ShardCopierTest {
 
     assertFalse(
         copier(FakeLink.streaming(full))
-            .runPass(copy, copy.passes().getFirst(), source, SHARDS, VERSION));
+            .runPass(
+                copy, copy.passes().getFirst(), source, SHARDS, VERSION, ShardCopier.Target.OURS));
   }
 
   @Test
@@ -409,7 +430,13 @@ class ShardCopierTest {
     QueuedFrames database = sending(STORED);
 
     copier(FakeLink.streaming(database))
-        .runPass(copy, copy.passes().getFirst(), FakeLink.streaming(source), SHARDS, VERSION);
+        .runPass(
+            copy,
+            copy.passes().getFirst(),
+            FakeLink.streaming(source),
+            SHARDS,
+            VERSION,
+            ShardCopier.Target.OURS);
 
     assertEquals(1, copy.passes().size(), "nothing is swept");
     assertTrue(DataTransferCodec.decodeRequest(source.sent().getFirst()).allowsIncomplete());
@@ -439,7 +466,7 @@ class ShardCopierTest {
       }
     }
     ClusterView view = new TestNetwork().view();
-    ShardCopier copier = copier(FakeLink.streaming(sending(STORED)), new FakeTransport(Node::new));
+    ShardCopier copier = copier(referenceDatabase(sending(STORED)), new FakeTransport(Node::new));
     copier.follow(view);
     ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
 
@@ -447,5 +474,59 @@ class ShardCopierTest {
     assertEquals(Optional.empty(), copier.copy(effect, view));
 
     assertEquals(List.of(asked.getFirst(), asked.getFirst()), asked);
+  }
+
+  private static FakeLink referenceDatabase(FrameStream writes) {
+    return answering(FakeLink.streaming(writes).target(), new RepairReply.Unsupported(), writes);
+  }
+
+  private static FakeLink answering(LinkTarget target, RepairReply status, FrameStream transfer) {
+    return new FakeLink(target) {
+      @Override
+      public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+        outcome.answered(RepairCodec.encodeReply(status));
+      }
+
+      @Override
+      public FrameStream open(RpcMethod method, Deadline deadline) {
+        return method.equals(StorageMethod.FORGET) ? sending() : transfer;
+      }
+    };
+  }
+
+  /** The source has missed a write, and has then got its TTL change. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTtlChangeWithoutAValueIsCopiedOnlyIntoOurDatabase(boolean isOurs) {
+    DataItem ttlChange =
+        DataItem.Frame.of(
+            RECORDS.getFirst().recordKey(),
+            StoredRecord.bareExpiration(
+                new Expiration(TestNetwork.NOW_SECONDS + 600), TestNetwork.VERSION));
+    QueuedFrames source =
+        sending(
+            DataTransferCodec.encodeMessage(new ReadDataMessage.Accepted(true)),
+            item(ttlChange),
+            item(RECORDS.getLast()),
+            item(new DataItem.Done(2)));
+    QueuedFrames writes = sending(STORED);
+    FakeLink database =
+        isOurs
+            ? answering(FakeLink.streaming(writes).target(), STATUS, writes)
+            : referenceDatabase(writes);
+    ClusterView view = new TestNetwork().view();
+    ShardCopier copier =
+        copier(database, new FakeTransport(node -> answering(node, STATUS, source)));
+    copier.follow(view);
+    ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
+
+    var effect = new MigrationEffect.Copy(1, new Attempt(1, join, List.of(0)), VERSION);
+    assertEquals(Optional.empty(), copier.copy(effect, view));
+
+    assertEquals(
+        isOurs
+            ? List.of(ttlChange, RECORDS.getLast(), new DataItem.Done(2))
+            : List.of(RECORDS.getLast(), new DataItem.Done(1)),
+        writes.sent().stream().map(DataTransferCodec::decodeItem).toList());
   }
 }
