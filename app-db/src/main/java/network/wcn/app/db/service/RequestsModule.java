@@ -136,7 +136,7 @@ final class RequestsModule {
       ReaderThreads readers,
       GroupCommitter committer,
       Metrics metrics) {
-    return new SwitchRouter(live::route, store, readers, committer, metrics);
+    return new SwitchRouter(live::route, live.localTransfers(), store, readers, committer, metrics);
   }
 
   @Provides

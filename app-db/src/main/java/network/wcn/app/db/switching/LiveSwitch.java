@@ -45,6 +45,7 @@ public final class LiveSwitch implements AutoCloseable {
   private final Supplier<Optional<Release>> finalizedByNetwork;
   private final Settings settings;
   private final WallClock clock;
+  private final LocalTransfers localTransfers = new LocalTransfers();
 
   /** Replaced at every change, so a running copy detects its cancellation by comparing sessions. */
   private volatile @Nullable Session session;
@@ -143,6 +144,11 @@ public final class LiveSwitch implements AutoCloseable {
   public Optional<Route> route() {
     Session current = session;
     return current == null ? Optional.empty() : Optional.of(current.route());
+  }
+
+  /** Returns the transfers for which a copy waits before it begins. */
+  public LocalTransfers localTransfers() {
+    return localTransfers;
   }
 
   /** Returns whether another database takes part in serving the operator's records. */
@@ -349,6 +355,9 @@ public final class LiveSwitch implements AutoCloseable {
   private void runCopy(Session copying) {
     try {
       LockSupport.parkNanos(settings.drain().toNanos());
+      updateProgress(
+          copying, new DatabaseCopy.Status("Waiting for transfers", 0, 0, CopyCounts.NONE));
+      localTransfers.awaitRunning();
       requireCopyMayContinue(copying);
       DatabaseCopy copy = newCopy(copying);
       complete(copying, copy, copy.copyDuringDualWrites());

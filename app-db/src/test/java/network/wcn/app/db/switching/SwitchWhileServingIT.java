@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
@@ -41,6 +42,7 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.switching.SwitchState;
 import network.wcn.harness.Extended;
+import network.wcn.harness.Waiting;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
@@ -68,6 +70,7 @@ class SwitchWhileServingIT {
   private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int RECORDS = 60;
   private static final int MAX_ATTEMPTS = 1_000;
+  private static final int IMPORT_BATCH_BYTES = 2 << 20;
 
   private final SecretKey identity = SecretKey.random();
   private final ReferenceStandIn old = new ReferenceStandIn();
@@ -251,6 +254,43 @@ class SwitchWhileServingIT {
     assertTrue(copy.get().contains("\"complete\":true"), copy.get());
     migrate(12);
     assertEquals(expected, live(back.records()));
+  }
+
+  @Test
+  void theCopyOfASwitchBackWaitsForATransferThatBeganBeforeIt() throws Exception {
+    run("from", old.address().toString());
+    run("copy");
+    run("to", back.address().toString());
+    expected.put(key(0), value("x".repeat(IMPORT_BATCH_BYTES), 1));
+    expected.put(key(2), value("late", 1));
+    Deadline end = Deadline.after(Ticker.system(), PATIENCE);
+    LinkSettings settings =
+        new LinkSettings(PATIENCE, Duration.ofMillis(200), 1, PATIENCE, Priority.LOW);
+
+    try (RpcLink link = transport.dial(address().target(), settings)) {
+      assertTrue(link.awaitOpen(end));
+      try (FrameStream transfer = link.open(StorageMethod.WRITE_DATA, end)) {
+        transfer.send(markedFrameOf(key(0)));
+        Waiting.await().until(() -> ours.find(key(0)).isPresent());
+        CompletableFuture<String> copy =
+            CompletableFuture.supplyAsync(() -> run("copy"), Thread::startVirtualThread);
+        Waiting.await().until(() -> copy.isDone() || run("status").contains("waiting"));
+
+        transfer.send(markedFrameOf(key(2)));
+        transfer.send(DataTransferCodec.encodeMarkedItem(new DataItem.Done(2)));
+        transfer.finish();
+        assertEquals(
+            Optional.empty(), DataTransferCodec.decodeOutcome(transfer.receive().orElseThrow()));
+        assertTrue(copy.get().contains("\"complete\":true"), copy.get());
+      }
+    }
+
+    assertEquals(expected.keySet(), live(back.records()).keySet());
+  }
+
+  private Bytes markedFrameOf(RecordKey key) {
+    return DataTransferCodec.encodeMarkedItem(
+        DataItem.Frame.of(key, Objects.requireNonNull(expected.get(key))));
   }
 
   @Test

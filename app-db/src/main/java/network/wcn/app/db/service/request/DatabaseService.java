@@ -276,6 +276,14 @@ public final class DatabaseService implements RpcService {
 
   @Override
   public void serveStream(InboundStream stream) {
+    if (stream.method().equals(StorageMethod.WRITE_DATA)) {
+      router.runWritingTransfer(() -> route(stream));
+    } else {
+      route(stream);
+    }
+  }
+
+  private void route(InboundStream stream) {
     if (!router.refuses(stream.method())) {
       transfers.serve(stream);
     } else if (stream.method().equals(StorageMethod.WRITE_DATA)) {

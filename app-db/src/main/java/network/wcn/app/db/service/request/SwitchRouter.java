@@ -10,6 +10,7 @@ import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.switching.LiveSwitch;
+import network.wcn.app.db.switching.LocalTransfers;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -35,6 +36,7 @@ public final class SwitchRouter {
       Refusal.network("the other database of a switch does not answer");
 
   private final Supplier<Optional<LiveSwitch.Route>> routes;
+  private final LocalTransfers localTransfers;
   private final RecordReader records;
   private final ReaderThreads readers;
   private final GroupCommitter committer;
@@ -42,11 +44,13 @@ public final class SwitchRouter {
 
   public SwitchRouter(
       Supplier<Optional<LiveSwitch.Route>> routes,
+      LocalTransfers localTransfers,
       RecordReader records,
       ReaderThreads readers,
       GroupCommitter committer,
       Metrics metrics) {
     this.routes = routes;
+    this.localTransfers = localTransfers;
     this.records = records;
     this.readers = readers;
     this.committer = committer;
@@ -59,6 +63,11 @@ public final class SwitchRouter {
    */
   boolean refuses(RpcMethod method) {
     return routes.get().filter(route -> route.state().refuses(method)).isPresent();
+  }
+
+  /** Runs a {@code write_data}, so that the copy of a switch cannot overtake it. */
+  void runWritingTransfer(Runnable transfer) {
+    localTransfers.run(transfer);
   }
 
   /** Returns the service for the transfers to this database that the switch {@link #refuses}. */

@@ -29,6 +29,7 @@ import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.service.transfer.ShardDrops;
+import network.wcn.app.db.switching.LocalTransfers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.draft.KeyDraft;
@@ -137,7 +138,7 @@ class DatabaseServiceTest {
             RebuildListener.NONE,
             ShardDrops.NONE,
             Optional::empty),
-        new SwitchRouter(Optional::empty, store, readers, committer, metrics),
+        new SwitchRouter(Optional::empty, new LocalTransfers(), store, readers, committer, metrics),
         RebuildListener.NONE,
         () -> clockUnixMillis * 1_000,
         ticker,
