@@ -67,6 +67,7 @@ record AccountsOutput(
         new JsonObject()
             .put("epoch", epoch.number())
             .put("operators", accounts.stream().map(AccountsOutput::json).toList())
+            .put("oracles", signers.oracleCount())
             .put("signers", signers.peerIds())
             .put("hash", hash.map(AccountsOutput::hex))
             .put("chain_hash", chainHash.map(AccountsOutput::hex))

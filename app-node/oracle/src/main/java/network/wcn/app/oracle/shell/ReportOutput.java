@@ -68,6 +68,7 @@ record ReportOutput(
         new JsonObject()
             .put("epoch", report.epoch().number())
             .put("operators", entries)
+            .put("oracles", signers.oracleCount())
             .put("signers", signers.peerIds())
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)

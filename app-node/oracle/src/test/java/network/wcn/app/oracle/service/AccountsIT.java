@@ -17,6 +17,7 @@ import network.wcn.app.base.http.HttpPort;
 import network.wcn.app.oracle.shell.OracleCommand;
 import network.wcn.domain.audit.AuditTally;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.EpochSamples;
@@ -159,6 +160,39 @@ class AccountsIT {
               "The chain has the same hash.",
               "Oracles: 3; samples signed by: " + accuser.peerId() + "\n");
     }
+  }
+
+  @Test
+  void unsignedSamplesThatOutvoteTheSignersShowInTheJson() throws IOException {
+    EpochSamples up = new EpochSamples(EPOCH, Map.of()).with(0, Map.of(1L, OptionalLong.of(900)));
+    EpochSamples down = new EpochSamples(EPOCH, Map.of()).with(0, Map.of(1L, OptionalLong.empty()));
+    List<EpochSamples> samples = List.of(signed(up), signed(up), signed(down), down);
+    submit(reporter().compute(EPOCH, samples));
+    String file = saved(SamplesCodec.encode(samples));
+
+    for (String command : List.of("report", "accounts")) {
+      JsonNode json = oracle(command, "--samples", file, "--json").json();
+
+      assertThat(json.path("matches").asBoolean()).isTrue();
+      assertThat(json.path("signers")).hasSize(3);
+      assertThat(json.path("oracles").asInt()).isEqualTo(4);
+    }
+    assertThat(
+            oracle("report", "--samples", file, "--json")
+                .json()
+                .at("/operators/0/uptime_units")
+                .asInt())
+        .isEqualTo(Epoch.UNITS - 1);
+  }
+
+  private EpochSamples signed(EpochSamples samples) {
+    OperatorId rewards =
+        Objects.requireNonNull(contracts.addresses().get(IncentiveContract.REWARDS));
+    return SamplesCodec.sign(samples, SecretKey.random(), rewards, samples.epoch().end());
+  }
+
+  private void submit(AuditedReport report) {
+    CallReceipt _ = contracts.submit(new IncentiveCall.SubmitAuditedReport(report, 1, List.of()));
   }
 
   @Test
