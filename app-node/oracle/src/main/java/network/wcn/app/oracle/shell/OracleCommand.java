@@ -147,8 +147,10 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       Reporter reporter = reporter(settings, contracts, Reporter.Keys.NONE);
       AuditedReport report = reporter.recompute(epoch, samples);
       Signers signers = Signers.of(samples, accepted.isPresent(), settings.rewards());
+      Bytes hash = reporter.hash(report);
+      boolean followsEarlierRules = !hash.equals(reporter.hash(reporter.compute(epoch, samples)));
       return new ReportOutput(
-              report, reporter.hash(report), signers, accepted, chain.isVoided(epoch))
+              report, hash, followsEarlierRules, signers, accepted, chain.isVoided(epoch))
           .print(output);
     }
   }

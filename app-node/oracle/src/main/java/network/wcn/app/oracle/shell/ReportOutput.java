@@ -13,10 +13,17 @@ import network.wcn.domain.incentive.AuditedReport;
 import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.Scores;
 
-/** Prints a computed report, and compares its hash with the chain's. */
+/**
+ * Prints a computed report, and compares its hash with the chain's.
+ *
+ * @param followsEarlierRules whether only the rules of an earlier release give this report. A
+ *     single oracle can move the result under those, and the chain does not say which release sent
+ *     it
+ */
 record ReportOutput(
     AuditedReport audited,
     Bytes hash,
+    boolean followsEarlierRules,
     Signers signers,
     Optional<AcceptedReport> accepted,
     boolean isVoided) {
@@ -60,6 +67,11 @@ record ReportOutput(
                     ? "The chain has the same hash."
                     : "The chain has a DIFFERENT hash: " + chainHash.orElseThrow())
             .orElse("The chain has no report of this epoch yet."));
+    if (followsEarlierRules) {
+      lines.add(
+          "WARNING: only the rules of an earlier release give this report, and they let one oracle"
+              + " decide a latency or a penalty. The report is wrong unless such a release sent it.");
+    }
     if (isVoided) {
       lines.add("The report of this epoch was voided.");
     }
@@ -73,6 +85,7 @@ record ReportOutput(
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)
             .put("matches", matches)
+            .put("earlier_rules", followsEarlierRules)
             .put("voided", isVoided));
     return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
   }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.LongStream;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.http.HttpPort;
@@ -23,7 +26,9 @@ import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.domain.incentive.Usage;
 import network.wcn.harness.Extended;
@@ -183,6 +188,40 @@ class AccountsIT {
                 .at("/operators/0/uptime_units")
                 .asInt())
         .isEqualTo(Epoch.UNITS - 1);
+  }
+
+  @Test
+  void aReportInWhichOneOracleDecidesTheLatencyGetsAWarning() throws IOException {
+    var parameters = new RewardParameters(5_000, 20_000, 500_000, BigInteger.ONE, BigInteger.ZERO);
+    CallReceipt _ = contracts.submit(new IncentiveCall.ScheduleParameters(parameters));
+    Epoch epoch = EPOCH.plus(2);
+    DevelopmentChain.moveTo(process.port(), epoch.end());
+    assertThat(reporter().submitEndedBy(epoch.start())).hasSize(2);
+    List<EpochSamples> samples =
+        LongStream.of(20_000, 20_000, 5_000_000)
+            .mapToObj(micros ->
+                signed(
+                    new EpochSamples(epoch, Map.of()).with(0, Map.of(1L, OptionalLong.of(micros)))))
+            .toList();
+    String file = saved(SamplesCodec.encode(samples));
+    submit(
+        new AuditedReport(
+            OperatorUptime.earlierReport(epoch, Set.of(1L), samples, parameters), List.of()));
+
+    assertThat(oracle("report", "--samples", file).out())
+        .containsSubsequence("50.00 %", "The chain has the same hash.", "WARNING");
+    assertThat(
+            oracle("report", "--samples", file, "--json").json().path("earlier_rules").asBoolean())
+        .isTrue();
+
+    CallReceipt _ =
+        contracts.submit(
+            new IncentiveCall.SubmitAuditedReport(
+                reporter().compute(epoch, samples), 2, List.of()));
+
+    assertThat(oracle("report", "--samples", file).out())
+        .contains("100.00 %", "The chain has the same hash.")
+        .doesNotContain("WARNING");
   }
 
   private EpochSamples signed(EpochSamples samples) {
