@@ -1,7 +1,7 @@
 package network.wcn.app.db.switching;
 
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -11,22 +11,22 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 public final class LocalTransfers {
-  private final Set<CompletableFuture<Void>> running = ConcurrentHashMap.newKeySet();
+  private final Map<Thread, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
   /** Runs a transfer, which must read the switch's route only after it has been started here. */
   public void run(Runnable transfer) {
     CompletableFuture<Void> ended = new CompletableFuture<>();
-    running.add(ended);
+    running.put(Thread.currentThread(), ended);
     try {
       transfer.run();
     } finally {
-      running.remove(ended);
+      running.remove(Thread.currentThread());
       ended.complete(null);
     }
   }
 
   /** Waits for the transfers that are running now, but not for later ones. */
   void awaitRunning() {
-    List.copyOf(running).forEach(CompletableFuture::join);
+    List.copyOf(running.values()).forEach(CompletableFuture::join);
   }
 }
