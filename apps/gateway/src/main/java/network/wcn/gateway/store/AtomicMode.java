@@ -113,10 +113,10 @@ enum AtomicMode implements KeyMode {
       change(
           to,
           Wanted.fields(page.stream().map(MapEntry::field).toList()),
-          map -> {
-            page.forEach(entry -> copyField(entry, head, map));
-            if (head.expiration().isExplicit() && !map.expiration().isExplicit()) {
-              map.expire(head.expiration());
+          key -> {
+            page.forEach(entry -> copyField(entry, head, to.store(), key));
+            if (head.expiration().isExplicit() && !key.map().expiration().isExplicit()) {
+              key.map().expire(to.store().cappedIn(key, head.expiration()));
             }
           });
     });
@@ -127,16 +127,16 @@ enum AtomicMode implements KeyMode {
     change(
         hash,
         Wanted.SMALL_MAP,
-        map -> {
-          if (map.exists()) {
-            map.expire(expiration.get());
+        key -> {
+          if (key.map().exists()) {
+            key.map().expire(hash.store().cappedIn(key, expiration.get()));
           }
         });
   }
 
   @Override
   public void delete(StoredHash hash) {
-    change(hash, Wanted.SMALL_MAP, MapDraft::delete);
+    change(hash, Wanted.SMALL_MAP, key -> key.map().delete());
   }
 
   /** Lets {@code client} run {@code steps} on drafts, and charges the memory of their reply. */
@@ -152,25 +152,29 @@ enum AtomicMode implements KeyMode {
     }
   }
 
-  private static void copyField(MapEntry entry, StoredHash.Head head, MapDraft to) {
+  private static void copyField(MapEntry entry, StoredHash.Head head, Store store, KeyDraft to) {
     Expiration own = entry.record().expiration();
     Expiration expiration =
-        own.equals(Expiration.NEVER) ? Expiration.ofDefault(head.expiration().unixSeconds()) : own;
+        store.cappedIn(
+            to,
+            own.equals(Expiration.NEVER)
+                ? Expiration.ofDefault(head.expiration().unixSeconds())
+                : own);
     if (head.isSet()) {
-      to.addMember(entry.field(), expiration);
+      to.map().addMember(entry.field(), expiration);
     } else {
-      to.fieldWithOwnTtl(entry.field()).set(entry.record().value(), expiration);
+      to.map().fieldWithOwnTtl(entry.field()).set(entry.record().value(), expiration);
     }
   }
 
-  private static void change(StoredHash hash, Wanted wanted, Consumer<MapDraft> change) {
+  private static void change(StoredHash hash, Wanted wanted, Consumer<KeyDraft> change) {
     boolean _ =
         hash.store()
             .updateAt(
                 hash.stored(),
                 wanted,
                 key -> {
-                  change.accept(key.map());
+                  change.accept(key);
                   return key.isChanged();
                 });
   }

@@ -465,6 +465,16 @@ public final class Store {
     return ttlPolicy().defaultExpiration(nowUnixMillis());
   }
 
+  /**
+   * Caps an expiration from outside a step at the network's maximum. It may have been counted from
+   * a clock that is ahead of the step's time.
+   */
+  Expiration cappedIn(KeyDraft step, Expiration granted) {
+    return new TtlPolicy(shared.options.defaultTtl, records().maxTtl(), /* shortensTtls= */ true)
+        .grant(granted, step.nowUnixMillis())
+        .orElseThrow();
+  }
+
   public Expiration latestExpiration() {
     return ttlPolicy().latest(nowUnixMillis());
   }

@@ -150,6 +150,24 @@ class TwoGatewaysTest {
   }
 
   @Test
+  void aHashIsRenamedAlthoughItsTtlExceedsTheMaximum() {
+    InMemoryNetwork limited = new InMemoryNetwork(TimeToLive.MAX);
+    try (WcnClient own = limited.connect()) {
+      Records records = own.privateNamespace(key);
+      Store store =
+          new Store(records, limited::now, new Store.Options(TimeToLive.MAX, false, true, false));
+      // Nodes allow a writer's clock to be a minute ahead.
+      Expiration late =
+          new Expiration(limited.now().plus(TimeToLive.MAX).plusSeconds(30).getEpochSecond());
+      var _ = records.at(Bytes.utf8("old"), Bytes.utf8("f")).set(Bytes.utf8("v"), late);
+
+      assertEquals(Reply.OK, run(store, "RENAME old new"));
+
+      assertEquals(Reply.of(Bytes.utf8("v")), run(store, "HGET new f"));
+    }
+  }
+
+  @Test
   void aGatewayWhoseClockIsAheadRenamesAStringThatExpiresSoon() {
     Store fast =
         new Store(
