@@ -2,6 +2,7 @@ package network.wcn.simulator.spec;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,18 +36,19 @@ public final class HistoryCheck {
   private final Map<Integer, Set<List<String>>> possibleReplies = new HashMap<>();
 
   private Set<Possibility> possibilities =
-      new LinkedHashSet<>(List.of(new Possibility(KeyState.ABSENT, Set.of())));
+      new LinkedHashSet<>(List.of(new Possibility(KeyState.ABSENT, new BitSet())));
 
-  private record Possibility(KeyState state, Set<Integer> applied) {
+  /** The calls are a bit set that is never changed. Sets of integers have too few hash codes. */
+  private record Possibility(KeyState state, BitSet applied) {
     Possibility after(int call, KeyState next) {
-      Set<Integer> more = new HashSet<>(applied);
-      more.add(call);
+      BitSet more = (BitSet) applied.clone();
+      more.set(call);
       return new Possibility(next, more);
     }
 
     Possibility without(int call) {
-      Set<Integer> fewer = new HashSet<>(applied);
-      fewer.remove(call);
+      BitSet fewer = (BitSet) applied.clone();
+      fewer.clear(call);
       return new Possibility(state, fewer);
     }
   }
@@ -102,7 +104,7 @@ public final class HistoryCheck {
       Possibility from = unexplored.remove();
       for (int index : running.keySet()) {
         Call call = calls.get(index);
-        if (from.applied.contains(index)) {
+        if (from.applied.get(index)) {
           continue;
         }
         for (Outcome outcome :
@@ -180,7 +182,7 @@ public final class HistoryCheck {
     }
     Set<Possibility> remaining = new LinkedHashSet<>();
     for (Possibility each : possibilities) {
-      if (each.applied.contains(index) || call.replies().isEmpty()) {
+      if (each.applied.get(index) || call.replies().isEmpty()) {
         remaining.add(each.without(index));
       }
     }
