@@ -59,9 +59,9 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     StoredRecord merged = own.map(other::merge).orElse(other);
     boolean isVerified = key.namespace().isVerified();
     // An expired value does not rule out a purged tombstone: shard copies store it without a vote.
-    boolean hasValue = own.filter(record -> record.isLive(nowUnixSeconds)).isPresent();
+    boolean hasLiveValue = own.filter(record -> record.isLive(nowUnixSeconds)).isPresent();
     boolean isRelevant =
-        isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds) || (!isVerified && hasValue);
+        isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds) || (!isVerified && hasLiveValue);
     if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
       return Need.NOTHING;
     }
@@ -69,7 +69,7 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
       return Need.VOTE;
     }
     boolean mayBeDeleted =
-        !hasValue && !isVerified && OldValues.isOldValue(merged.header(), ownHorizonSeconds);
+        !hasLiveValue && !isVerified && OldValues.isOldValue(merged.header(), ownHorizonSeconds);
     return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
   }
 

@@ -38,7 +38,7 @@ public final class HistoryCheck {
   private Set<Possibility> possibilities =
       new LinkedHashSet<>(List.of(new Possibility(KeyState.ABSENT, new BitSet())));
 
-  /** The calls are a bit set that is never changed. Sets of integers have too few hash codes. */
+  /** {@code applied} is never modified. It is a bit set because hashes of integer sets collide. */
   private record Possibility(KeyState state, BitSet applied) {
     Possibility after(int call, KeyState next) {
       BitSet more = (BitSet) applied.clone();

@@ -16,6 +16,6 @@ public interface RebuildListener {
   /** A node that does not report missing shards has delivered a whole transfer. */
   default void referenceTransferEnded() {}
 
-  /** Such a node has delivered {@code shards}, but the database could not store them whole. */
+  /** A node of the reference has sent {@code shards}, but some records could not be stored. */
   default void referenceTransferLost(ShardSet shards) {}
 }
