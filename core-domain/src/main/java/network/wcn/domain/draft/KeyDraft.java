@@ -102,9 +102,9 @@ public final class KeyDraft {
   }
 
   /**
-   * Enforces the maximum TTL. An existing expiration is shortened if the network's owner has since
-   * lowered the limit. A new one beyond the limit throws here, so that it cannot fail the other
-   * updates in the same request.
+   * Enforces the maximum TTL. An expiration is shortened if it may have been counted from a clock
+   * that is ahead of this draft's, or if it exists and the network's owner has since lowered the
+   * limit. Any other throws here, so that it cannot fail the other updates in the same request.
    */
   Expiration withinMaxTtl(Expiration wanted, Optional<Expiration> old) {
     Expiration maxExpiration = expirationAfter(maxTtl);
@@ -115,7 +115,8 @@ public final class KeyDraft {
     boolean isExistingExpiration =
         old.filter(wanted::equals).isPresent()
             || (mapExpiration.isExplicit() && mapExpiration.equals(wanted));
-    if (!isExistingExpiration) {
+    long excessSeconds = wanted.unixSeconds() - maxExpiration.unixSeconds();
+    if (!isExistingExpiration && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()) {
       throw new IllegalArgumentException("the maximum TTL is " + TimeToLive.describe(maxTtl));
     }
     return wanted.isExplicit() ? maxExpiration : Expiration.ofDefault(maxExpiration.unixSeconds());
