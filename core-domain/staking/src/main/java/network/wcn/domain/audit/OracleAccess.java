@@ -81,7 +81,7 @@ public record OracleAccess(
         .map(Namespace::operator)
         .or(() ->
             longestUnchangedFirst(view)
-                .filter(this::listsAsNode)
+                .filter(operator -> operator.hasNode(oracle))
                 .map(ClusterOperator::id)
                 .findFirst());
   }
@@ -109,9 +109,5 @@ public record OracleAccess(
         .filter(client -> client.peerId().equals(oracle) && !client.namespaceIndexes().isEmpty())
         .map(client ->
             new Namespace(operator.id(), Byte.toUnsignedInt(client.namespaceIndexes().at(0))));
-  }
-
-  private boolean listsAsNode(ClusterOperator operator) {
-    return operator.nodes().stream().anyMatch(node -> node.peerId().equals(oracle));
   }
 }

@@ -107,7 +107,7 @@ final class OperatorCalls implements AutoCloseable {
 
   /** Returns whether {@code operator} lists the oracle as a node, which may call any database. */
   boolean isNodeOf(ClusterOperator operator) {
-    return operator.nodes().stream().anyMatch(node -> node.peerId().equals(self));
+    return operator.hasNode(self);
   }
 
   /** Connects to all nodes of the view. */
