@@ -58,6 +58,14 @@ public record NetworkReleases(Optional<Release> finalized, Optional<Required> re
     return !canFinalize(new Release(0, 8, 0));
   }
 
+  /**
+   * Returns whether a replica may still differ from the others by a version that a read repair of
+   * the reference has given it. A network is finalized only after full repair has removed those.
+   */
+  public boolean mayHaveReferenceRepairs() {
+    return canFinalize(new Release(0, 8, 0));
+  }
+
   /** Returns whether every node refuses the namespaces of registered key spaces. */
   public boolean hasKeySpaces() {
     return !canFinalize(new Release(0, 7, 0));

@@ -6,6 +6,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.quorum.JointQuorum;
@@ -24,6 +25,7 @@ import network.wcn.domain.routing.Routes;
  * @param budget limits repairs in the background; shared by all operations of a node
  * @param isOverloaded whether the operation had to queue. A read of a map then waits longer for
  *     replicas before it retries, and starts no repair in the background
+ * @param releases what the network has finalized
  */
 public record CoordinationContext(
     long keyspaceVersion,
@@ -31,14 +33,26 @@ public record CoordinationContext(
     Quorum quorum,
     ReadPlan plan,
     RepairBudget budget,
-    boolean isOverloaded) {
+    boolean isOverloaded,
+    NetworkReleases releases) {
   private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
   public CoordinationContext {
     plan = quorum instanceof JointQuorum joint ? joint.adapt(plan) : plan;
   }
 
-  /** Makes the context of an operation that starts at once. */
+  /** Makes a context in a network that has finalized nothing. */
+  public CoordinationContext(
+      long keyspaceVersion,
+      long nowUnixSeconds,
+      Quorum quorum,
+      ReadPlan plan,
+      RepairBudget budget,
+      boolean isOverloaded) {
+    this(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, isOverloaded, NetworkReleases.NONE);
+  }
+
+  /** Makes the context of an operation that starts at once, with nothing finalized. */
   public CoordinationContext(
       long keyspaceVersion,
       long nowUnixSeconds,
@@ -68,24 +82,21 @@ public record CoordinationContext(
         nowUnixNanos / NANOS_PER_SECOND,
         quorum,
         ReadPlanner.plan(operation, quorum.primary().replicas(), routes, nextTurn),
-        budget);
+        budget,
+        /* isOverloaded= */ false,
+        view.releases());
   }
 
   public CoordinationContext withOverload(boolean hasWaited) {
     return hasWaited == isOverloaded
         ? this
-        : new CoordinationContext(keyspaceVersion, nowUnixSeconds, quorum, plan, budget, hasWaited);
+        : new CoordinationContext(
+            keyspaceVersion, nowUnixSeconds, quorum, plan, budget, hasWaited, releases);
   }
 
   /** Returns this context for a read that is made to repair all replicas that lag. */
   public CoordinationContext forRepair() {
-    return new CoordinationContext(
-        keyspaceVersion,
-        nowUnixSeconds,
-        quorum,
-        ReadPlan.ofAll(plan.order()),
-        budget,
-        isOverloaded);
+    return withPlan(ReadPlan.ofAll(plan.order()));
   }
 
   /**
@@ -101,7 +112,7 @@ public record CoordinationContext(
   /** Returns a copy of this context that evaluates expiry at another time. */
   CoordinationContext at(long unixSeconds) {
     return new CoordinationContext(
-        keyspaceVersion, unixSeconds, quorum, plan, budget, isOverloaded);
+        keyspaceVersion, unixSeconds, quorum, plan, budget, isOverloaded, releases);
   }
 
   /** Returns the context for a read of another shard, in the same version of the keyspace. */
@@ -110,11 +121,11 @@ public record CoordinationContext(
     List<Integer> replicas = other.primary().replicas();
     ReadPlan otherPlan = replicas.containsAll(plan.order()) ? plan : ReadPlan.ofAll(replicas);
     return new CoordinationContext(
-        keyspaceVersion, nowUnixSeconds, other, otherPlan, budget, isOverloaded);
+        keyspaceVersion, nowUnixSeconds, other, otherPlan, budget, isOverloaded, releases);
   }
 
   CoordinationContext withPlan(ReadPlan other) {
     return new CoordinationContext(
-        keyspaceVersion, nowUnixSeconds, quorum, other, budget, isOverloaded);
+        keyspaceVersion, nowUnixSeconds, quorum, other, budget, isOverloaded, releases);
   }
 }

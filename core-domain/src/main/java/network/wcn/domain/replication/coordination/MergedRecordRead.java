@@ -75,7 +75,7 @@ final class MergedRecordRead {
     this.whenRefused = whenRefused;
     this.context = calls.context();
     this.calls = calls;
-    this.paused = new PausedReplicas(context.nowUnixSeconds());
+    this.paused = new PausedReplicas(context.nowUnixSeconds(), context.releases());
     this.failures = new Failures(context.quorum().replicas().size());
   }
 

@@ -69,13 +69,7 @@ final class OverwritingCoordination extends ParentCoordination {
       isOverwriting = true;
       Coordination overwrite =
           new CompareAndSetCoordination(
-              new Overwrite(write),
-              new CoordinationContext(
-                  context.keyspaceVersion(),
-                  context.nowUnixSeconds(),
-                  context.quorum(),
-                  plan,
-                  context.budget()));
+              new Overwrite(write), context.withPlan(plan).withOverload(false));
       nested.begin(overwrite, response -> calls.answer(resultOfOverwrite(response)));
     }
   }

@@ -99,7 +99,8 @@ final class PageReconciliation {
   /** One page from each participant, and the repairs that follow. */
   private final class Round {
     private final int number = calls.newRound();
-    private final PausedReplicas paused = new PausedReplicas(context.nowUnixSeconds());
+    private final PausedReplicas paused =
+        new PausedReplicas(context.nowUnixSeconds(), context.releases());
     private final ReplicaPages pages = new ReplicaPages(context.nowUnixSeconds(), paused);
     private final Failures failures = new Failures(participants.size());
 

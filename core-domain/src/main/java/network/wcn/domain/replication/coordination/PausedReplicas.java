@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -19,10 +20,12 @@ import network.wcn.domain.replication.quorum.Quorum;
  */
 final class PausedReplicas {
   private final long nowUnixSeconds;
+  private final NetworkReleases releases;
   private final Map<Integer, Long> gcHorizonSeconds = new HashMap<>();
 
-  PausedReplicas(long nowUnixSeconds) {
+  PausedReplicas(long nowUnixSeconds, NetworkReleases releases) {
     this.nowUnixSeconds = nowUnixSeconds;
+    this.releases = releases;
   }
 
   /**
@@ -51,7 +54,7 @@ final class PausedReplicas {
    * that these replicas allow.
    */
   Optional<ReplicaState.Resolution> resolve(Map<Integer, ReplicaState> replies, Quorum quorum) {
-    return ReferenceValueVote.applyMajority(replies, quorum, nowUnixSeconds)
+    return ReferenceValueVote.applyMajority(replies, quorum, nowUnixSeconds, releases)
         .flatMap(settled ->
             ReplicaState.resolve(
                 settled,

@@ -13,6 +13,7 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replication.paxos.DecisionLog;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -44,17 +45,22 @@ final class ReferenceValueVote {
    * @return empty if more replies are needed to decide
    */
   static Optional<Map<Integer, ReplicaState>> applyMajority(
-      Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
-    return voteOnExpiredCopies(replies, quorum, nowUnixSeconds)
+      Map<Integer, ReplicaState> replies,
+      Quorum quorum,
+      long nowUnixSeconds,
+      NetworkReleases releases) {
+    boolean mayHaveReference =
+        releases.mayHaveReferenceRepairs()
+            && quorum.primary().replicas().size() >= REPLICAS_OF_REFERENCE;
+    return (mayHaveReference
+            ? voteOnExpiredCopies(replies, quorum, nowUnixSeconds)
+            : Optional.of(replies))
         .flatMap(settled -> voteOnNewest(settled, quorum, nowUnixSeconds));
   }
 
   /** Keeps a majority's renewed value from losing to what is left of an expired copy. */
   private static Optional<Map<Integer, ReplicaState>> voteOnExpiredCopies(
       Map<Integer, ReplicaState> replies, Quorum quorum, long nowUnixSeconds) {
-    if (quorum.primary().replicas().size() < REPLICAS_OF_REFERENCE) {
-      return Optional.of(replies);
-    }
     List<ReplicaState> states = newestFirst(replies);
     for (ReplicaState value : states) {
       List<ReplicaState> rivals = new ArrayList<>(states);

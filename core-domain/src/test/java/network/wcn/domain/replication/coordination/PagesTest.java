@@ -17,6 +17,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -124,7 +125,7 @@ class PagesTest {
 
   @Test
   void mergedPagesEndWhereTheShortestDoes() {
-    ReplicaPages pages = new ReplicaPages(NOW, new PausedReplicas(NOW));
+    ReplicaPages pages = new ReplicaPages(NOW, new PausedReplicas(NOW, NetworkReleases.NONE));
 
     Stream.of("b", "a", "c").map(Bytes::utf8).forEach(pages::endAt);
 

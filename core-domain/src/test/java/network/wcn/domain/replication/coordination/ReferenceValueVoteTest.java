@@ -339,6 +339,23 @@ class ReferenceValueVoteTest {
         .containsOnly(expected);
   }
 
+  @ParameterizedTest
+  @CsvSource({"0.7.0, VALUE", "0.8.0, TOMBSTONE"})
+  void onlyAFinalizedNetworkCompletesAnOldDeleteThatHalfOfTheRunningReplicasHave(
+      String finalized, PayloadKind expected) {
+    group.finalizeRelease(finalized);
+    group.store(single(), value("deleted", -4 * HOUR_MICROS), 0, 1, 2, 3, 4);
+    group.store(single(), StoredRecord.tombstone(version(-3 * HOUR_MICROS)), 0, 1);
+    group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3);
+    group.kill(4);
+
+    get();
+
+    assertThat(List.of(2, 3))
+        .map(replica -> group.replica(replica).single.orElseThrow().header().kind())
+        .containsOnly(expected);
+  }
+
   @Test
   void aDeletedValueIsOutvotedByReplicasThatHaveOnlyALaterTtlChange() {
     group.store(single(), value("stale", 2), 0);

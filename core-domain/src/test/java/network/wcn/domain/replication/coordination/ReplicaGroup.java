@@ -30,6 +30,8 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -70,6 +72,7 @@ public final class ReplicaGroup {
   private final List<StorageResponse> responses = new ArrayList<>();
   private final Set<Integer> withoutScopes = new HashSet<>();
   private boolean isOverloaded;
+  private NetworkReleases releases = NetworkReleases.NONE;
   private PageLimits limits = PageLimits.DEFAULT;
   private Optional<StorageResponse> answer = Optional.empty();
   private Optional<Coordination> coordination = Optional.empty();
@@ -202,7 +205,8 @@ public final class ReplicaGroup {
   private void begin(Operation operation, Quorum quorum, ReadPlan plan, RepairBudget budget) {
     Coordination begun =
         Coordination.of(
-            operation, new CoordinationContext(1, NOW, quorum, plan, budget, isOverloaded));
+            operation,
+            new CoordinationContext(1, NOW, quorum, plan, budget, isOverloaded, releases));
     coordination = Optional.of(begun);
     take(begun.begin());
   }
@@ -317,6 +321,10 @@ public final class ReplicaGroup {
   /** Lets operations begin as those that had to wait for their turn. */
   void overload() {
     isOverloaded = true;
+  }
+
+  void finalizeRelease(String release) {
+    releases = releases.finalizing(Release.parse(release));
   }
 
   /** Lets so much time pass: the wakes with no longer a delay come. */

@@ -18,6 +18,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import org.junit.jupiter.api.Test;
@@ -79,13 +80,15 @@ class ReplicaStateTest {
     Map<Integer, ReplicaState> heard =
         Map.of(0, ofReference("a"), 1, ofReference("b"), 2, ofReference("c"), 3, ofReference("d"));
 
-    assertEquals(Optional.of(heard), ReferenceValueVote.applyMajority(heard, FIVE, NOW));
+    assertEquals(
+        Optional.of(heard),
+        ReferenceValueVote.applyMajority(heard, FIVE, NOW, NetworkReleases.NONE));
   }
 
   @Test
   void theReplicasThatPausedFirstDecideOnAnOldValue() {
     StoredRecord old = twoDaysOld("old");
-    PausedReplicas paused = new PausedReplicas(NOW);
+    PausedReplicas paused = new PausedReplicas(NOW, NetworkReleases.NONE);
     var nothing = new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty());
     var _ =
         paused.unwrap(

@@ -115,6 +115,8 @@ public final class SimulatedChain {
         world.conditions.has(Hazard.FORMAT_1_HEADERS) || world.conditions.has(Hazard.RANGE_WRITES);
     if (world.conditions.runsCommands() && !world.scenario.isMixed()) {
       this.flags = hasFormat1 ? HAS_ATOMIC_KEYS : isFinalizedLater ? 0 : FINALIZED;
+    } else if (world.kind == World.Kind.WITH_OUTAGES) {
+      this.flags = FINALIZED; // Until then, a read may need every replica.
     }
     List<OperatorEntry> members =
         IntStream.range(0, Math.min(INITIAL_OPERATORS, world.settings.operators()))
