@@ -148,7 +148,7 @@ final class KeyViewMerge {
         run(
             new StoredRecordCoordination(
                 key,
-                votes,
+                new ReferenceReplies(votes),
                 backdatedContext,
                 record -> whenResolved.accept(KeyView.normalized(record, viewSecond, valueMapper))),
             unused -> {}));

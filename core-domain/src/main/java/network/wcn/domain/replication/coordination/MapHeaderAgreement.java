@@ -268,7 +268,7 @@ final class MapHeaderAgreement extends ParentCoordination {
         new Step(
             new StoredRecordCoordination(
                 MapHeader.keyOf(map),
-                Map.of(),
+                new ReferenceReplies(Map.of()),
                 context,
                 record -> header = headerOf(record, /* hasExpired= */ false)));
     askFirst();

@@ -1,13 +1,11 @@
 package network.wcn.domain.replication.coordination;
 
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 
@@ -22,17 +20,9 @@ final class StoredRecordCoordination extends Coordination {
   /**
    * Prepares the read.
    *
-   * @param votes the copies of the record that some replicas have already returned
+   * @param referenceReplies knows the copies that some replicas have already returned
    * @param whenRead gets the record just before this coordination answers
    */
-  StoredRecordCoordination(
-      RecordKey key,
-      Map<Integer, Vote> votes,
-      CoordinationContext context,
-      Consumer<Optional<StoredRecord>> whenRead) {
-    this(key, new ReferenceReplies(votes), context, whenRead);
-  }
-
   StoredRecordCoordination(
       RecordKey key,
       ReferenceReplies referenceReplies,
