@@ -90,7 +90,8 @@ public final class DatabaseRebuild {
       timer.every(Duration.ofSeconds(1), timeouts::closeStalled);
       OwnShards ownShards = new OwnShards(database, adapters.ticker());
       MigrationDriver driver =
-          new MigrationDriver(COMMAND_PEER_ID, /* signs= */ false, operator::slotIn, ShardSet.ALL);
+          new MigrationDriver(
+              COMMAND_PEER_ID, /* hasSigningKey= */ false, operator::slotIn, ShardSet.ALL);
       driver.requestRebuild(allShardsMissing(ownShards));
       try (MigrationService service =
           new MigrationService(
