@@ -11,7 +11,7 @@ final class AbsenceBugs {
       List.of(
           bug(
               "tombstonesArePurgedByTheClock",
-              1,
+              27,
               "RepairHistory",
               "peer.isLegacy ? LegacyGc.NO_LIMIT : allowed",
               "LegacyGc.NO_LIMIT"),

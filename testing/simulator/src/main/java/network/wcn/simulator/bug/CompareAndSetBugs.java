@@ -40,7 +40,7 @@ final class CompareAndSetBugs {
               "DecisionLog",
               "!expected.isNone() && currentVersion.isAfter(expected)",
               "true"),
-          bug("anOldWriteStaysInTheLog", 204, "DecisionLog", ".withoutOldWrite(now)", ""),
+          bug("anOldWriteStaysInTheLog", 98, "DecisionLog", ".withoutOldWrite(now)", ""),
           bug(
               "oneReplicaMakesAKeySure",
               1,

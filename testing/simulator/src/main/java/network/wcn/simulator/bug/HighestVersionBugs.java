@@ -8,7 +8,7 @@ import network.wcn.simulator.world.World;
 final class HighestVersionBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("aRestartedDatabaseTrustsUnscannedShards", 20, "scanned.get(shard.index())", "true"),
+          bug("aRestartedDatabaseTrustsUnscannedShards", 6, "scanned.get(shard.index())", "true"),
           bug(
               "aLateWriteLowersTheHighestVersion",
               0,
@@ -16,7 +16,7 @@ final class HighestVersionBugs {
               "true"),
           bug(
               "aWriteWithTheHighestVersionSkipsTheMerge",
-              99,
+              88,
               "incoming.payloadVersion()::isAfter",
               "highest -> !highest.isAfter(incoming.payloadVersion())"),
           bug(

@@ -40,7 +40,7 @@ final class KeyBugs {
           bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              1,
+              2,
               "KeyWrites",
               "Math.max(currentMicros, recordFloor.micros())",
               "recordFloor.isNone() ? currentMicros : 0"),
@@ -53,7 +53,7 @@ final class KeyBugs {
               .in(SimulationSettings.DEFAULT.withOperators(1)),
           bug(
                   "aLegacyTtlIsIgnored",
-                  4,
+                  9,
                   "NoteConversion",
                   "witness.isPresent() ? notes.ofMap()",
                   "false ? notes.ofMap()")
@@ -66,7 +66,7 @@ final class KeyBugs {
               "MapState.of(view.header())"),
           bug(
               "aNewFieldEscapesTheTtlOfItsHash",
-              1,
+              0,
               "HeaderTtl",
               "List.of(covers, field.version())",
               "List.of(covers)"),
@@ -78,19 +78,19 @@ final class KeyBugs {
               "RecordVersion.NONE,"),
           bug(
                   "aCopiedTtlIsTakenForAFieldsOwn",
-                  34,
+                  18,
                   "FieldFilter",
                   "!ofField.isExact() || isCopy(ofField)",
                   "!ofField.isExact()")
               .under(Hazard.FORMAT_1_HEADERS),
           bug(
                   "aLateGatewayGoesOnUsingNotes",
-                  4,
+                  20,
                   "FormatSwitch",
                   "MapTtl.mapOfNote(operation.key()).isPresent()",
                   "false")
               .under(Hazard.LATE_GATEWAYS),
-          bug("aRangeWriteIsNeverSwept", 15, "MapSweep", "!sweep.version.isNone()", "false")
+          bug("aRangeWriteIsNeverSwept", 3, "MapSweep", "!sweep.version.isNone()", "false")
               .under(Hazard.RANGE_WRITES),
           bug(
                   "theFirstAcceptCommits",
@@ -101,14 +101,14 @@ final class KeyBugs {
               .in(THREE_REPLICAS),
           bug(
                   "aRejectedFirstAcceptCounts",
-                  1,
+                  6,
                   "ThreeReplicaCommit",
                   "vote.outbidBy().isNone() &&",
                   "")
               .in(THREE_REPLICAS),
           bug(
                   "oneCommitAcknowledgesAnUpdate",
-                  3,
+                  48,
                   "ThreeReplicaCommit",
                   "context.quorum().isReachedBy(holders)",
                   "isChosen")
@@ -122,7 +122,7 @@ final class KeyBugs {
               .under(Hazard.WRONG_DATABASE_CLOCK),
           bug(
               "aStaleReplicaDecidesThatNothingChanges",
-              1,
+              2,
               "KeyUpdater",
               "guesses.onNearestRead(isUsable);",
               "if (!isUsable && run.isPresent() && run.get().missing().isEmpty()) { state = IDLE; return new UpdateEffect.Finish(run.get().outcomes()); }"));

@@ -53,7 +53,7 @@ final class MixedBugs {
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "aStaleValueSpreadsAfterAnOutageOnItsFirstDay",
-                  0,
+                  3,
                   "DatabaseGc",
                   "lacksRepairs || isInterrupted",
                   "lacksRepairs")

@@ -10,13 +10,13 @@ final class OutageBugs {
       List.of(
           bug(
               "incompleteDatabasesCountAsEmpty",
-              10,
+              14,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),
           bug(
               "silentReplicasAreNotAwaited",
-              11,
+              1,
               "TransferTask",
               "&& unread().isEmpty()",
               "&& isStuck()"),

@@ -283,7 +283,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aValueBeatsADeleteOfItsVersion",
-                  0,
+                  1,
                   "RecordHeader",
                   "order = kind.compareTo(incoming.kind);",
                   "order = incoming.kind.compareTo(kind);")
@@ -304,14 +304,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aDatabaseAnswersBeforeItSyncs",
-                  3,
+                  1,
                   "SimulatedDatabase",
                   "afterSync(() -> answer.accept(responseTo(request, DONE)));",
                   "afterSync(() -> {}); answer.accept(responseTo(request, DONE));")
               .in(FEW_RECORDS),
           bug(
                   "tombstonesArePurgedAfterAnHour",
-                  10,
+                  18,
                   "GcCutoff",
                   "Retention.Verdict verdict =",
                   "if (header.kind() != PayloadKind.VALUE && header.version().unixSeconds() + 3_600 < expirySeconds)"
@@ -347,7 +347,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
-                  7,
+                  0,
                   "MajorityQuorum",
                   "return size / 2 + 1;",
                   "return size / 2;")
@@ -375,14 +375,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aLostWriteCountsAsWritten",
-                  0,
+                  16,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply.isDone() || reply instanceof ReplicaReply.Failed) {")
               .in(LOSSY),
           bug(
                   "aWriteNeedsOneReplica",
-                  1,
+                  2,
                   "WriteCoordination",
                   "hasQuorum &= votes.hasMajority();",
                   "hasQuorum &= votes.written > 0;")
@@ -396,14 +396,14 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "expiredValuesAreAnswered",
-                  2,
+                  1,
                   "RecordHeader",
                   "return kind == PayloadKind.VALUE && !expiration.isPast(nowUnixSeconds);",
                   "return kind == PayloadKind.VALUE;")
               .in(FEW_RECORDS),
           bug(
                   "aRefusedWriteCountsAsWritten",
-                  0,
+                  2,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply instanceof ReplicaReply.Answered) {")
@@ -484,7 +484,7 @@ public final class SeededBugs {
               .in(MANY_RECORDS),
           bug(
                   "deletionsByTheReferenceAreOverlooked",
-                  109,
+                  17,
                   "ReferenceDeletions",
                   "(mayBeOld || !state.exact())",
                   "false")
@@ -503,20 +503,20 @@ public final class SeededBugs {
               "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              8,
+              5,
               "ReplicaPages",
               "bound == null ? fields : fields.headMap(bound, true)",
               "fields"),
           bug("aMergedPageIsTooLong", 0, "MergedFields", "count == maxCount || ", ""),
           bug(
               "comparedReplicasAreNotRepaired",
-              20,
+              54,
               "ShardComparison",
               "if (isCovered && ",
               "if (!isCovered && "),
           bug(
               "comparedReplicasHideTombstones",
-              20,
+              40,
               "ShardPage",
               "!record.header().isRemembered(now)",
               "!record.isLive(now)"),
@@ -568,7 +568,7 @@ public final class SeededBugs {
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  694,
+                  278,
                   "MigrationPlan",
                   "Math.max(joiners.size(), leavers.size())",
                   "joiners.size()")
@@ -619,28 +619,28 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  50,
+                  77,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  1,
+                  2,
                   "OwnershipCheck",
                   "network.equals(owner.network()) && ",
                   "")
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRebuilt",
-                  4,
+                  6,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "duplicateInstancesBothVote",
-                  4,
+                  6,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
@@ -654,14 +654,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "witnessesLoseHeartbeatsInAnOutage",
-                  0,
+                  16,
                   "HeartbeatWitness",
                   "memory.addAll(answer.witnessed(), nowMillis);",
                   "")
               .in(MISTAKES),
           bug(
                   "laterNodesVoteWithASnapshot",
-                  110,
+                  76,
                   "HeartbeatWitness",
                   "nowMillis), mayBeOutdated)",
                   "nowMillis), false)")
@@ -675,14 +675,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "borrowedNodesVoteTwice",
-                  2,
+                  4,
                   "NodeOwners",
                   "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
                   "true")
               .in(MISTAKES),
           bug(
                   "borrowedNodesCountForNobody",
-                  2,
+                  4,
                   "Affiliation",
                   "view.ownSlot(self, ofDatabase)",
                   "OptionalInt.empty()")
@@ -696,7 +696,7 @@ public final class SeededBugs {
               .in(UNIFORM),
           bug(
               "shardsAreDroppedOnTheLatestBlock",
-              26,
+              40,
               "ViewConfirmation",
               "own.mayDrop(evidence.safe())",
               "true"),
