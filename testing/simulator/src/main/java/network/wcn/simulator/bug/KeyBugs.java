@@ -46,7 +46,7 @@ final class KeyBugs {
               "recordFloor.isNone() ? currentMicros : 0"),
           bug(
                   "aReadOvertakesALocalUpdate",
-                  872,
+                  1819,
                   "SimulatedDatabase",
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")
