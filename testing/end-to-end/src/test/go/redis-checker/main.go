@@ -1,7 +1,7 @@
 // Redis-checker sends random commands to Redis servers that share their keys, and tells whether one
 // Redis could have given the replies.
 //
-// Usage: redis-checker [-role TEMPLATES]... [-redis] PAGE PORT... It prints a line for every 100
+// Usage: redis-checker [-role TEMPLATES]... PAGE PORT... It prints a line for every 100
 // replies. After a line of input, it stops sending as soon as every command has succeeded once.
 //
 // The exit status is 0 if Porcupine finds an order that explains all replies, and 1 if there is
@@ -238,10 +238,9 @@ func main() {
 		roles = append(roles, role)
 		return nil
 	})
-	flag.BoolVar(&hasRedisFieldTtls, "redis", false, "the servers are Redis or Valkey, to test the model")
 	flag.Parse()
 	if flag.NArg() < 2 {
-		exitUndecided("usage: redis-checker [-role TEMPLATES]... [-redis] PAGE PORT...")
+		exitUndecided("usage: redis-checker [-role TEMPLATES]... PAGE PORT...")
 	}
 	r := recorder{
 		prefix:     fmt.Sprint(time.Now().UnixMilli()),

@@ -11,9 +11,6 @@ import (
 // A gateway that guesses a key estimates the replicas' time, and may be off by so much.
 const slackMicros = 400_000
 
-// Whether a field keeps its own TTL when its hash has a shorter one. True in Redis, false in the gateway.
-var hasRedisFieldTtls bool
-
 const wrongType = errorReply("WRONGTYPE")
 
 type field struct {
@@ -159,14 +156,6 @@ func (s *state) expire(millis string, each request) {
 func (s *state) expireBetween(fromMicros, toMicros int64, each request) {
 	s.ttl = sizeOfTtl((fromMicros - each.start) / 1000)
 	s.earliest, s.latest = fromMicros-slackMicros, toMicros+slackMicros
-	for name, own := range s.fields {
-		s.fields[name] = field{own.value, own.hasTtl && s.keepsFieldTtls()}
-	}
-}
-
-// keepsFieldTtls is the gateway's one difference here: a hash's TTL replaces longer ones of fields.
-func (s *state) keepsFieldTtls() bool {
-	return s.ttl != "S" || hasRedisFieldTtls
 }
 
 func (s *state) apply(words []string, popped string, each request) any {
@@ -320,7 +309,7 @@ func (s *state) applyToMap(words []string, popped string) any {
 		s.setAll(words[2:], false)
 		return "OK"
 	case "HSETEX":
-		s.setAll(words[6:], s.keepsFieldTtls())
+		s.setAll(words[6:], true)
 		return int64(1)
 	case "HGET", "HEXISTS", "HSTRLEN", "HSETNX", "HINCRBY", "HINCRBYFLOAT", "SISMEMBER":
 		return s.each(words[2:3], s.ofField(words))[0]
@@ -385,7 +374,7 @@ func (s *state) ofField(words []string) fieldStep {
 			return ttlReply(exists, map[bool]string{true: "M"}[old.hasTtl])
 		case "HEXPIRE", "HGETEX", "HPERSIST":
 			if exists {
-				s.fields[name] = field{old.value, words[0] != "HPERSIST" && s.keepsFieldTtls()}
+				s.fields[name] = field{old.value, words[0] != "HPERSIST"}
 			}
 			if words[0] != "HGETEX" {
 				return map[bool]int64{true: 2*count(words[0] == "HEXPIRE" || old.hasTtl) - 1, false: -2}[exists]
