@@ -292,7 +292,12 @@ final class AdmissionHistory {
     chain.send(
         open.timelock,
         new OpenCall.UpdateClusterSettings(new ContractSettings(4_096, FOUNDERS, Bytes.empty())));
-    List<Standing> members = open.network.roster().members();
+    Roster roster = open.network.roster();
+    // A stranger whose migration has yet to be settled is about to be a member.
+    List<Standing> members =
+        roster.everyone().stream()
+            .filter(each -> !each.isCandidate() || roster.isJoining(each))
+            .toList();
     int spared = members.stream().filter(member -> member.joinedAt() == 0).count() >= 2 ? 1 : 0;
     int strangers = 0;
     for (Standing member : members) {
