@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.membership.ClusterView;
 
 /**
  * What a node knows about the writes that replicas have missed, and has not told them yet.
@@ -58,10 +59,16 @@ public final class MissedWrites implements WriteWatch.Listener {
   }
 
   /** Answers a request that {@link RepairRights} has allowed. */
-  public RepairReply.Missed report(RepairRequest.GetMissed request, boolean reachesCaller) {
+  public RepairReply.Missed report(
+      RepairRequest.GetMissed request, boolean reachesCaller, ClusterView view) {
+    return report(request, reachesCaller, RepairHistory.primaryVersion(view));
+  }
+
+  RepairReply.Missed report(
+      RepairRequest.GetMissed request, boolean reachesCaller, long primaryVersion) {
     MissedShardLog log = logOf(request.slot());
     log.acknowledge(request.acknowledgedMark());
-    return new RepairReply.Missed(log.read(), reachesCaller);
+    return new RepairReply.Missed(log.read(), reachesCaller, primaryVersion);
   }
 
   /** Returns the shards that the replica in {@code slot} has yet to acknowledge. */

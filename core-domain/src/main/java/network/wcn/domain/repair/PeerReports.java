@@ -21,6 +21,9 @@ import network.wcn.domain.release.NetworkReleases;
  * say even that, and agree as long as they are connected. A finalized network has no such nodes, so
  * there a call that ends without a reply means overload, and never agreement.
  *
+ * <p>A node that has completed a migration that we have not seen end does not agree either, because
+ * it sends us no writes for the shards that we have lost. Its reports still count.
+ *
  * <p>Not thread-safe.
  */
 public final class PeerReports {
@@ -42,6 +45,7 @@ public final class PeerReports {
 
   private static final class Exchange {
     Optional<Moment> agreedAt = Optional.empty();
+    long primaryVersion;
     long receivedMark;
     long deliveredMark;
     long rounds;
@@ -84,12 +88,13 @@ public final class PeerReports {
     exchange.isAsking = false;
     exchange.unansweredCalls =
         reply instanceof RepairReply.Unsupported ? exchange.unansweredCalls + 1 : 0;
-    if (reply instanceof RepairReply.Missed(MissedShards missed, boolean reachesCaller)) {
+    if (reply instanceof RepairReply.Missed(var missed, boolean reachesCaller, long version)) {
       if (missed.mark() != exchange.receivedMark) {
         missedWrites.logOf(ownSlot).addAll(missed.shards());
       }
       exchange.receivedMark = missed.mark();
       exchange.reachesUs = reachesCaller;
+      exchange.primaryVersion = version;
       exchange.agreedAt = reachesCaller ? Optional.of(askedAt) : Optional.empty();
     } else if (reply instanceof RepairReply.Status) {
       exchange.agreedAt = Optional.of(askedAt);
@@ -109,8 +114,11 @@ public final class PeerReports {
     Map<Moment, List<Integer>> newestFirst =
         new TreeMap<>(Comparator.comparingLong(moment -> now.nanos() - moment.nanos()));
     exchanges.forEach((source, exchange) ->
-        exchange.agreedAt.ifPresent(moment ->
-            newestFirst.computeIfAbsent(moment, unused -> new ArrayList<>()).add(source.slot)));
+        exchange
+            .agreedAt
+            .filter(unused -> exchange.primaryVersion <= neighbours.primaryVersion())
+            .ifPresent(moment ->
+                newestFirst.computeIfAbsent(moment, unused -> new ArrayList<>()).add(source.slot)));
     newestFirst.putIfAbsent(now, List.of()); // A shard's only replica needs nobody's agreement.
     Set<Integer> agreeing = new HashSet<>();
     for (var round : newestFirst.entrySet()) {

@@ -178,8 +178,10 @@ public sealed interface RepairReply {
    * The shards in which the caller's replica has missed writes, as far as one node knows.
    *
    * @param reachesCaller whether that node can send writes to the caller's operator
+   * @param primaryVersion the version of the keyspace by which that node reads
    */
-  record Missed(MissedShards missed, boolean reachesCaller) implements RepairReply {}
+  record Missed(MissedShards missed, boolean reachesCaller, long primaryVersion)
+      implements RepairReply {}
 
   /** A record and its key. */
   record Row(RecordKey key, StoredRecord record) {}

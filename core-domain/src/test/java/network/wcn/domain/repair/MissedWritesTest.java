@@ -73,6 +73,16 @@ class MissedWritesTest {
   }
 
   @Test
+  void peersThatHaveCompletedAnotherMigrationReportButDoNotAgree() {
+    List.of(a, b).forEach(member -> member.primaryVersion++);
+    miss(key(1));
+    network.passSeconds(3);
+
+    assertThat(c.records).containsKey(key(1));
+    assertThat(CaughtUpLease.of(c.gc.status(), c.driver.neighbours(), c.agreedAt)).isEmpty();
+  }
+
+  @Test
   void aReportOutlivesItsCoordinator() {
     c.isBehindFirewall = true;
     miss(key(1));
@@ -200,7 +210,7 @@ class MissedWritesTest {
     miss(key(1));
 
     RepairReply.Missed report =
-        a.missedWrites.report(new RepairRequest.GetMissed(network.now, SLOT_OF_C, mark), true);
+        a.missedWrites.report(new RepairRequest.GetMissed(network.now, SLOT_OF_C, mark), true, 1);
 
     assertThat(report.missed().shards().count()).isOne();
   }

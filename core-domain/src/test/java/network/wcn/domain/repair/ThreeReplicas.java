@@ -146,6 +146,7 @@ final class ThreeReplicas {
     boolean missesReadRepairs;
     boolean isUp = true;
     boolean compacts = true;
+    long primaryVersion = 1;
     int rowsSent;
     int stepsPerSecond = 100;
     int pageRecords = RepairScan.PAGE_RECORDS;
@@ -281,7 +282,7 @@ final class ThreeReplicas {
       return switch (request) {
         case RepairRequest.CheckIn node -> gc.checkIn(node, ++checkIns);
         case RepairRequest.GetMissed missed ->
-            missedWrites.report(missed, !all.get(missed.slot()).isBehindFirewall);
+            missedWrites.report(missed, !all.get(missed.slot()).isBehindFirewall, primaryVersion);
         case RepairRequest.Hash hash -> scan.hash(hash);
         case RepairRequest.Read read -> scan.read(read);
         case RepairRequest.Store _ when health != DatabaseGc.Health.OK ->

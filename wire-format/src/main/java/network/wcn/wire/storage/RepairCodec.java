@@ -191,9 +191,10 @@ public final class RepairCodec {
         }
         case RepairReply.Failed failed -> out.string(failed.reason());
         case RepairReply.Unsupported unused -> {}
-        case RepairReply.Missed(var missed, boolean reachesCaller) -> {
+        case RepairReply.Missed(var missed, boolean reachesCaller, long primaryVersion) -> {
           RepairTrailer.writeMissed(out, missed);
           out.bool(reachesCaller);
+          out.u64(primaryVersion);
         }
       }
     });
@@ -216,7 +217,7 @@ public final class RepairCodec {
       case 2 -> new RepairReply.Rows(readRows(in), in.bool());
       case 3 -> new RepairReply.Failed(in.string());
       case 4 -> new RepairReply.Unsupported();
-      default -> new RepairReply.Missed(RepairTrailer.readMissed(in), in.bool());
+      default -> new RepairReply.Missed(RepairTrailer.readMissed(in), in.bool(), in.u64());
     };
   }
 

@@ -200,8 +200,8 @@ class RepairCodecTest {
                 Optional.of(new RepairRequest.MissedUpdate(missed.shards(), 4))));
     List<RepairReply> replies =
         List.of(
-            new RepairReply.Missed(missed, false),
-            new RepairReply.Missed(MissedShards.NONE, true),
+            new RepairReply.Missed(missed, false, 0),
+            new RepairReply.Missed(MissedShards.NONE, true, 300),
             new RepairReply.Status(
                 3, 4, HISTORY, PROGRESS, DatabaseGc.Health.OK, true, Optional.empty(), missed));
 

@@ -70,7 +70,7 @@ final class SimulatedReports {
 
   private RepairReply answer(RepairRequest.GetMissed request) {
     return node.database().gc.supportsFullRepair()
-        ? missedWrites.report(request, reaches(request.slot()))
+        ? missedWrites.report(request, reaches(request.slot()), node.view())
         : new RepairReply.Unsupported();
   }
 

@@ -64,10 +64,10 @@ public final class MissedWriteExchange implements WriteWatch.Listener {
     missedWrites.onMissed(slot, shard);
   }
 
-  RepairReply report(RepairRequest.GetMissed request) {
+  RepairReply report(RepairRequest.GetMissed request, ClusterView view) {
     boolean reachesCaller = replicas.reaches(request.slot());
     synchronized (this) {
-      return missedWrites.report(request, reachesCaller);
+      return missedWrites.report(request, reachesCaller, view);
     }
   }
 
@@ -115,7 +115,7 @@ public final class MissedWriteExchange implements WriteWatch.Listener {
   }
 
   private void count(RepairReply reply, ClusterOperator sender) {
-    if (reply instanceof RepairReply.Missed(var missed, _) && !missed.shards().isEmpty()) {
+    if (reply instanceof RepairReply.Missed(var missed, _, _) && !missed.shards().isEmpty()) {
       metrics
           .counter("wcn_node_missed_write_reports", "operator", sender.id().toString())
           .increment();

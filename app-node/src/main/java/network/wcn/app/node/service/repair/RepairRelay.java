@@ -80,7 +80,7 @@ public final class RepairRelay implements CallHandler {
       return RepairCodec.encodeReply(new RepairReply.Failed(refusal.get()));
     }
     if (request instanceof RepairRequest.GetMissed missed) {
-      return RepairCodec.encodeReply(missedWrites.report(missed));
+      return RepairCodec.encodeReply(missedWrites.report(missed, view));
     }
     if (!(request instanceof RepairRequest.Hash || request instanceof RepairRequest.Read)) {
       return RepairCodec.encodeReply(RepairCalls.ask(database, request, ticker));

@@ -43,7 +43,6 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.LinkTarget;
@@ -56,6 +55,7 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
+import network.wcn.wire.storage.ClientRequest;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
@@ -242,12 +242,17 @@ abstract class InProcessNetwork {
 
   StorageResponse ask(SecretKey server, int port, Api api, Operation operation)
       throws InterruptedException {
-    RpcMethod method = StorageCodec.method(operation);
+    return ask(server, port, api, new ClientRequest(operation, /* isNearest= */ false));
+  }
+
+  StorageResponse ask(SecretKey server, int port, Api api, ClientRequest request)
+      throws InterruptedException {
+    RpcMethod method = StorageCodec.method(request.operation());
     try (var transport = rpc.transport(key(CLIENT).peerId());
         RpcLink link = transport.dial(target(server, port, api), ClusterLinks.BULK)) {
-      Bytes request = StorageCodec.encodeRequest(StorageRequest.ofClient(operation));
       Deadline deadline = Deadline.after(ticker, Duration.ofSeconds(20));
-      return StorageCodec.decodeResponse(method, link.callAndWait(method, request, deadline));
+      return StorageCodec.decodeResponse(
+          method, link.callAndWait(method, request.encode(), deadline));
     }
   }
 }
