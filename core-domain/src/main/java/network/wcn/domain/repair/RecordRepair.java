@@ -4,6 +4,8 @@ import java.util.Optional;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.record.OldValues;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceRecords;
@@ -27,7 +29,8 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     /**
      * The replica lacks an old value. It has either missed the write or purged the value's
      * tombstone, and only a quorum read can tell which. The same holds if the copies are
-     * {@linkplain ReferenceRecords#areDisputed disputed}.
+     * {@linkplain ReferenceRecords#areDisputed disputed}, or one has expired and the other has only
+     * its renewal.
      */
     VOTE
   }
@@ -65,7 +68,7 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
       return Need.NOTHING;
     }
-    if (isDisputed(key, own, merged)) {
+    if (isDisputed(key, own, other, merged)) {
       return Need.VOTE;
     }
     boolean mayBeDeleted =
@@ -73,7 +76,8 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
     return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
   }
 
-  private boolean isDisputed(RecordKey key, Optional<StoredRecord> own, StoredRecord merged) {
+  private boolean isDisputed(
+      RecordKey key, Optional<StoredRecord> own, StoredRecord other, StoredRecord merged) {
     boolean isOfClient =
         key.namespace().equals(Namespace.SHARED)
             || !key.namespace().operator().equals(OperatorId.ZERO);
@@ -82,9 +86,22 @@ record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigi
         && !merged.header().expiration().isPast(nowUnixSeconds)
         && own.map(record ->
                 ReferenceRecords.areDisputed(record, merged, hasOrigin)
+                    || wouldHideExpiry(record.header(), merged.header())
+                    || wouldHideExpiry(other.header(), merged.header())
                     || ReferenceRecords.mayBeExpiredCopyOf(
                         merged.header(), record.header(), nowUnixSeconds))
             .orElse(hasOrigin && merged.isLive(nowUnixSeconds));
+  }
+
+  /**
+   * Returns whether a merge with a renewal would make an expired copy look like a delete. A read
+   * needs to see the two apart, or it stops looking for a replica that has the renewed value.
+   */
+  private boolean wouldHideExpiry(RecordHeader copy, RecordHeader merged) {
+    return merged.kind() == PayloadKind.TOMBSTONE
+        && copy.payloadVersion().equals(merged.payloadVersion())
+        && copy.version().isAfter(copy.payloadVersion())
+        && copy.expiration().isPast(nowUnixSeconds);
   }
 
   /** Compares two copies, ignoring expired payloads, which replicas drop at different times. */

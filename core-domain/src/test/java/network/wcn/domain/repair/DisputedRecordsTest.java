@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replica.ReferenceOrigin;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,30 @@ class DisputedRecordsTest {
             new RecordRepair(now, now, /* hasOrigin= */ true)
                 .needOf(ThreeReplicas.key(1), Optional.of(own), stale, now))
         .isEqualTo(RecordRepair.Need.VOTE);
+  }
+
+  /** A third replica may have both the value and its renewal. */
+  @ParameterizedTest
+  @CsvSource({"true, 3600, VOTE", "false, 3600, VOTE", "true, -60, MERGE", "false, -60, MERGE"})
+  void anExpiredCopyAndARenewalWithoutItsValueAreMergedOnlyAfterAVote(
+      boolean isOwnCopyExpired, long ttlSeconds, RecordRepair.Need expected) {
+    RecordHeader value =
+        StoredRecord.value(Bytes.utf8("a"), new Expiration(replicas.now + 60), replicas.version())
+            .header();
+    StoredRecord expired = new StoredRecord(Retention.withoutPayload(value), Bytes.empty());
+    long now = replicas.now + 7_200;
+    StoredRecord renewal =
+        StoredRecord.bareExpiration(new Expiration(now + ttlSeconds), replicas.version());
+
+    RecordRepair.Need need =
+        new RecordRepair(now, now, /* hasOrigin= */ false)
+            .needOf(
+                new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key")),
+                Optional.of(isOwnCopyExpired ? expired : renewal),
+                isOwnCopyExpired ? renewal : expired,
+                now);
+
+    assertThat(need).isEqualTo(expected);
   }
 
   @Test
