@@ -120,6 +120,14 @@ class AtomicKeysTest {
         .endsWith(reply);
   }
 
+  /** Redis aborts both transactions. */
+  @ParameterizedTest
+  @CsvSource({"60, *[:2]", "61, *[]"})
+  void watchNoticesAnExpiryOnlyIfItDiffers(int seconds, String reply) {
+    var _ = send("HSET h " + fields(2), "EXPIRE h 60", "WATCH h", "EXPIRE h " + seconds);
+    assertThat(send("MULTI", "HLEN h", "EXEC")).endsWith(reply);
+  }
+
   @ParameterizedTest
   @ValueSource(ints = {2, 200, 3_000})
   void aHashOfAnySizeExpiresAsAWholeAndStartsAnew(int size) {

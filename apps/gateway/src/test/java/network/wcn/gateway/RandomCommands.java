@@ -49,7 +49,8 @@ final class RandomCommands {
     while (requests.size() < count) {
       switch (random.nextInt(12)) {
         case 0 -> requests.add("HSET k " + AtomicKeysTest.fields(130));
-        case 1 -> requests.addAll(List.of("WATCH k", ofWholeKey(), "MULTI", ofWholeKey(), "EXEC"));
+        case 1 ->
+            requests.addAll(List.of("WATCH k", withoutExpiry(), "MULTI", ofWholeKey(), "EXEC"));
         case 2, 3 ->
             requests.addAll(List.of("MULTI", ofWholeKey(), ofWholeKey(), ofWholeKey(), "EXEC"));
         case 4 -> requests.add("EVAL return%20redis.pcall(unpack(ARGV)) 1 k " + ofWholeKey());
@@ -95,6 +96,14 @@ final class RandomCommands {
         any("HPERSIST " + key, "HGETEX " + key + " " + lifetimeOption()) + named,
         "H" + lifetimeQuery() + " " + key + " FIELDS 4 a f0 f129 f1099",
         lifetimeQuery() + " " + key);
+  }
+
+  /** {@code WATCH} misses an expiry that equals the current one. */
+  private String withoutExpiry() {
+    return Stream.generate(this::ofWholeKey)
+        .filter(request -> !request.matches("P?EXPIRE(AT)? .*"))
+        .findFirst()
+        .orElseThrow();
   }
 
   private String ofWholeKey() {
