@@ -16,7 +16,7 @@ final class HighestVersionBugs {
               "true"),
           bug(
               "aWriteWithTheHighestVersionSkipsTheMerge",
-              88,
+              134,
               "incoming.payloadVersion()::isAfter",
               "highest -> !highest.isAfter(incoming.payloadVersion())"),
           bug(

@@ -165,6 +165,7 @@ public final class History {
         return;
       }
     } else {
+      recordHistory.issueIfRaisedByVote(seen.get(), known);
       Optional<StoredRecord> matchingRecord =
           recordHistory.findMatchingRecord(seen.get(), known, isStrict(key), window);
       if (matchingRecord.isPresent()) {

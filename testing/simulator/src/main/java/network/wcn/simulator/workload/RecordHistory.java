@@ -225,6 +225,26 @@ final class RecordHistory {
     return Optional.empty();
   }
 
+  /**
+   * Counts {@code seen} as issued if a vote can have written it: it has a value that a read may
+   * return, and the version after a write that was never acknowledged or read.
+   */
+  void issueIfRaisedByVote(LiveRecord seen, Optional<StoredRecord> floor) {
+    StoredRecord raised = StoredRecord.value(seen.value(), seen.expiration(), seen.version());
+    Predicate<StoredRecord> isOutvoted =
+        record -> record.header().payloadVersion().micros() + 1 == seen.version().micros();
+    Predicate<StoredRecord> isSeen =
+        record ->
+            record.payload().equals(seen.value())
+                && record.header().expiration().equals(seen.expiration());
+    if (!issued.contains(raised)
+        && issued.stream().anyMatch(isOutvoted.and(isSeen.negate()))
+        && knownStates.stream().noneMatch(isOutvoted)
+        && anyMergeMatches(floor, isSeen)) {
+      issued.add(raised);
+    }
+  }
+
   /** A value that outvotes a stale copy of the reference gets the version after that copy's. */
   private boolean mayHaveBeenRaisedTo(RecordVersion version) {
     return issued.stream()
