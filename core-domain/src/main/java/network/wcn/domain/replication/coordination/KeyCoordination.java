@@ -55,6 +55,8 @@ import network.wcn.domain.replication.paxos.ScannedFields;
  *       over with those selected too.
  *   <li>It decides, and has the new log accepted and committed. Only that acceptance proves that no
  *       other update was chosen during these reads, so an atomic read needs it too.
+ *   <li>If it has changed the TTL of an old value, it reads that record once more before it goes
+ *       on. One quorum has to hold both the value and its TTL, as for {@link SetExpCoordination}.
  * </ol>
  *
  * <p>A scan takes longer than a whole ballot of a small update, so steady writers would outbid it
@@ -403,7 +405,10 @@ final class KeyCoordination extends Proposer {
       Answer snapshot =
           new Answer.Snapshot(view.snapshotAt(Math.max(viewUnixMillis, nowUnixMillis)));
       propose(
-          log, new KeyStep.Proposal(log.withoutWrites(), StorageResponse.of(snapshot)), promises);
+          log,
+          view,
+          new KeyStep.Proposal(log.withoutWrites(), StorageResponse.of(snapshot)),
+          promises);
       return;
     }
     KeyStep step =
@@ -420,7 +425,7 @@ final class KeyCoordination extends Proposer {
             .filter(fields -> !fields.filter().selectsAll())
             .filter(fields -> filter.equals(Optional.of(fields.filter())));
     if (filter.isEmpty() || found.isPresent()) {
-      propose(log, step.decide(found), promises);
+      propose(log, view, step.decide(found), promises);
       return;
     }
     isSlow = true;
@@ -430,47 +435,58 @@ final class KeyCoordination extends Proposer {
           switch (round.onReply(call, reply)) {
             case RUNNING -> {}
             case FAILED -> prepareAgain();
-            case COMPLETE -> onScanned(log, step, round.found().fitting(ownSelection), promises);
+            case COMPLETE ->
+                onScanned(log, view, step, round.found().fitting(ownSelection), promises);
           }
         },
         unused -> {});
     round.begin(promises.granted().keySet());
   }
 
-  private void onScanned(KeyLog log, KeyStep step, ScannedFields found, BallotRound promises) {
+  private void onScanned(
+      KeyLog log, KeyView view, KeyStep step, ScannedFields found, BallotRound promises) {
     scan = Optional.of(new Scan(found, log));
     KeySelection needed = found.addedTo(ownSelection);
     if (found.isStuck()) {
       refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
     } else if (needed.equals(selection)) {
-      propose(log, step.decide(Optional.of(found)), promises);
+      propose(log, view, step.decide(Optional.of(found)), promises);
     } else {
       selection = needed;
       prepareAgain();
     }
   }
 
-  private void propose(KeyLog log, KeyStep.Proposal proposal, BallotRound promises) {
+  private void propose(KeyLog log, KeyView view, KeyStep.Proposal proposal, BallotRound promises) {
     Duration delay =
         update()
             .map(keyUpdate -> keyUpdate.turn().delay(log.turn(), proposal.log().turn()))
             .orElse(Duration.ZERO);
     if (!deferForTurn(delay)) {
       acceptAndCommit(
-          proposal.log(),
-          promises.granted().keySet(),
-          () -> proposal.response().ifPresentOrElse(calls::answer, () -> beginNextStep(proposal)));
+          proposal.log(), promises.granted().keySet(), () -> onCommitted(proposal, view));
     }
   }
 
-  private void beginNextStep(KeyStep.Proposal committed) {
+  private void onCommitted(KeyStep.Proposal committed, KeyView view) {
+    if (committed.log().renewsOldValue(selection, view, context.nowUnixSeconds())) {
+      // The next view repairs the selected records, and the log still has the outcome.
+      beginNextStep(committed, selection);
+    } else {
+      committed
+          .response()
+          .ifPresentOrElse(calls::answer, () -> beginNextStep(committed, ownSelection));
+    }
+  }
+
+  private void beginNextStep(KeyStep.Proposal committed, KeySelection next) {
     if (!committed.log().writes().isEmpty()) {
       resetBallotCount();
     }
     committedBallot = ballot();
     scan = Optional.empty();
     slowBallots = 0;
-    selection = ownSelection;
+    selection = next;
     prepareAgain();
   }
 

@@ -18,11 +18,14 @@ import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.admission.FutureVersions;
 
@@ -60,6 +63,9 @@ public record KeyLog(
           Optional.empty());
 
   static final int MAX_OUTCOMES = 192;
+
+  /** The time that a replica has to fetch a younger value before it becomes old. */
+  private static final long CATCH_UP_SECONDS = Retention.TOMBSTONE_TTL_SECONDS / 2;
 
   /** Distinguishes the state key of a key's log from those of its records' logs. */
   static final byte STATE_KIND = 2;
@@ -167,6 +173,28 @@ public record KeyLog(
   /** Returns this log for a proposer that knows that a quorum has its writes. */
   public KeyLog withoutWrites() {
     return new KeyLog(Map.of(), writtenAt, latest, outcomes, horizon, turn);
+  }
+
+  /**
+   * Returns whether a write changes only the TTL of an {@linkplain OldValues old value}, or of one
+   * that soon will be. A replica that lacks the value stores that write too.
+   *
+   * @param view the records of {@code selection} before the writes
+   */
+  public boolean renewsOldValue(KeySelection selection, KeyView view, long nowUnixSeconds) {
+    List<RecordKey> named = selection.named();
+    for (int i = 0; i < named.size(); i++) {
+      StoredRecord write = writes.get(named.get(i));
+      if (write != null
+          && write.header().kind() == PayloadKind.NONE
+          && view.named()
+              .get(i)
+              .filter(old -> OldValues.isOldValue(old.header(), nowUnixSeconds + CATCH_UP_SECONDS))
+              .isPresent()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public KeyLog withTurn(Optional<Turn> next) {
