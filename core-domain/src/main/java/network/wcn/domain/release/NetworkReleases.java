@@ -61,9 +61,12 @@ public record NetworkReleases(Optional<Release> finalized, Optional<Required> re
   /**
    * Returns whether a replica may still differ from the others by a version that a read repair of
    * the reference has given it. A network is finalized only after full repair has removed those.
+   *
+   * <p>The vote on such copies must never run beside atomic keys. It could undo one write of an
+   * update, or raise a field's version above those that its map's TTL covers.
    */
   public boolean mayHaveReferenceRepairs() {
-    return canFinalize(new Release(0, 8, 0));
+    return !hasAtomicKeys();
   }
 
   /** Returns whether every node refuses the namespaces of registered key spaces. */

@@ -340,7 +340,7 @@ class ReferenceValueVoteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.7.0, VALUE", "0.8.0, TOMBSTONE"})
+  @CsvSource({"0.6.0, VALUE", "0.7.0, TOMBSTONE", "0.8.0, TOMBSTONE"})
   void onlyAFinalizedNetworkCompletesAnOldDeleteThatHalfOfTheRunningReplicasHave(
       String finalized, PayloadKind expected) {
     group.finalizeRelease(finalized);

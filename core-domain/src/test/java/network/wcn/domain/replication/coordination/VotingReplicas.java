@@ -35,6 +35,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.RepairBudget;
@@ -75,6 +76,7 @@ final class VotingReplicas implements RepairBudget {
   final Map<Integer, DiskBudget.Level> diskLevels = new HashMap<>();
   final List<Duration> pauses = new ArrayList<>();
   ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
+  NetworkReleases releases = NetworkReleases.NONE;
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
   Consumer<RecordKey> beforeRead = _ -> {};
   int calls;
@@ -144,7 +146,9 @@ final class VotingReplicas implements RepairBudget {
         replicaCount == 1
             ? ReadPlan.ofAll(first)
             : new ReadPlan(first, MajorityQuorum.majorityOf(replicaCount), Duration.ofMillis(80)),
-        this);
+        this,
+        /* isOverloaded= */ false,
+        releases);
   }
 
   Refusal refusalOf(Operation operation) {
