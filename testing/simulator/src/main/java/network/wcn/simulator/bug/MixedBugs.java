@@ -41,14 +41,14 @@ final class MixedBugs {
                   "")
               .with(
                   "RecordRepair",
-                  "isDisputed(key, own, merged)",
-                  "merged.isLive(nowUnixSeconds) && isDisputed(key, own, merged)")
+                  "isDisputed(key, own, other, merged)",
+                  "merged.isLive(nowUnixSeconds) && isDisputed(key, own, other, merged)")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "fullRepairSpreadsAStaleValueOfTheReference",
                   20,
                   "RecordRepair",
-                  "isDisputed(key, own, merged)",
+                  "isDisputed(key, own, other, merged)",
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
