@@ -60,7 +60,7 @@ final class MixedBugs {
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "anExpiredCopyDeletesARenewedValue",
-                  31,
+                  50,
                   "ReferenceRecords",
                   "value.version().isAfter(deleted)",
                   "false")
