@@ -6,24 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -34,11 +27,8 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
-import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
-import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcLink;
-import network.wcn.wire.onchain.KeyspaceCalls;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -75,15 +65,9 @@ class DroppedShardsIT extends InProcessNetwork {
   }
 
   private void migrateTo(int... slots) {
-    List<Placement.Member> members =
-        IntStream.of(slots).mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100)).toList();
-    KeyspaceCalls.toPlace(cluster.ledger().view(), new Placement(3, members))
-        .forEach(call -> cluster.apply(TestNetwork.OWNER, call));
+    startMigrationTo(slots);
     migrations.add(cluster.ledger().view());
-    for (int slot : slots) {
-      cluster.apply(
-          TestNetwork.operator(slot), new ContractCall.CompleteMigration(migrations.size()));
-    }
+    completeMigration(migrations.size(), slots);
   }
 
   private void tell(int slot, Consumer<OwnShards> calls) {
@@ -106,10 +90,17 @@ class DroppedShardsIT extends InProcessNetwork {
 
   @Test
   void aProviderThatIsStuckInAnOldMigrationDeletesNothing() throws InterruptedException {
-    StuckProvider provider = new StuckProvider(migrations.getLast(), new AtomicInteger());
+    AtomicInteger questions = new AtomicInteger();
+    StuckProvider provider =
+        new StuckProvider(
+            migrations.getLast(),
+            () -> {
+              questions.incrementAndGet();
+              throw new ChainException("the newest block is 40 days old");
+            });
 
     startNode(0, provider);
-    await().until(() -> !hasRecord() || provider.questions().get() >= 5);
+    await().until(() -> !hasRecord() || questions.get() >= 5);
 
     assertTrue(hasRecord());
   }
@@ -125,33 +116,5 @@ class DroppedShardsIT extends InProcessNetwork {
     IntStream.range(0, 3).forEach(this::startNode);
 
     await().until(this::hasRecord);
-  }
-
-  /** Counts how often it is asked whether its view is current. */
-  private record StuckProvider(ContractView view, AtomicInteger questions)
-      implements ClusterContract {
-    @Override
-    public BigInteger version() {
-      questions.incrementAndGet();
-      throw new ChainException("the newest block is 40 days old");
-    }
-
-    @Override
-    public Subscription subscribe(EventListener listener) {
-      return () -> {};
-    }
-
-    @Override
-    public Optional<OperatorId> signer() {
-      return Optional.of(TestNetwork.operator(0));
-    }
-
-    @Override
-    public CallReceipt submit(ContractCall call) {
-      throw new ChainException("the provider is syncing");
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
@@ -32,8 +33,11 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.keyspace.Labels;
+import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.membership.AuthorizedClient;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ipv4Address;
@@ -52,6 +56,7 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.cluster.FakeCluster;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
@@ -215,6 +220,28 @@ abstract class InProcessNetwork {
     nodes.put(slot, lifecycle);
     readiness.put(slot, ready);
     nodeMetrics.put(slot, metrics);
+  }
+
+  /** Starts a migration that places every shard on these operators. */
+  void startMigrationTo(int... slots) {
+    List<Placement.Member> members =
+        IntStream.of(slots).mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100)).toList();
+    KeyspaceCalls.toPlace(cluster.ledger().view(), new Placement(slots.length, members))
+        .forEach(call -> cluster.apply(TestNetwork.OWNER, call));
+  }
+
+  /** Reports for these operators that they have pulled their shards. */
+  void completeMigration(int id, int... slots) {
+    for (int slot : slots) {
+      cluster.apply(TestNetwork.operator(slot), new ContractCall.CompleteMigration(id));
+    }
+  }
+
+  /** Shrinks the network to its first three operators. Call it before any server runs. */
+  void placeOnThree() {
+    startMigrationTo(0, 1, 2);
+    aheadMicros.addAndGet(TimeUnit.MINUTES.toMicros(1));
+    completeMigration(1, 0, 1, 2);
   }
 
   @AfterEach

@@ -25,11 +25,8 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.keyspace.Labels;
-import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
@@ -46,7 +43,6 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.engine.FileTree;
-import network.wcn.wire.onchain.KeyspaceCalls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -72,19 +68,6 @@ class OutageIT extends InProcessNetwork {
     write(new Operation.Del(DELETED, new RecordVersion(clock.unixMicros())));
     switchOff(0, 2);
     aheadMicros.addAndGet(TimeUnit.DAYS.toMicros(2));
-  }
-
-  private void placeOnThree() {
-    List<Placement.Member> members =
-        IntStream.range(0, 3)
-            .mapToObj(slot -> new Placement.Member(slot, Labels.NONE, 100))
-            .toList();
-    KeyspaceCalls.toPlace(cluster.ledger().view(), new Placement(3, members))
-        .forEach(call -> cluster.apply(TestNetwork.OWNER, call));
-    aheadMicros.addAndGet(TimeUnit.MINUTES.toMicros(1));
-    for (int slot = 0; slot < 3; slot++) {
-      cluster.apply(TestNetwork.operator(slot), new ContractCall.CompleteMigration(1));
-    }
   }
 
   private void start(int... slots) {
