@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.maintenance.DiskBudget;
-import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.CatchUp;
@@ -178,17 +177,9 @@ public final class CombinedSimulation {
     commands.forgetKeys();
     for (RecordModel record : workload.records()) {
       world.operators.stream()
-          .flatMap(operator -> stateIn(operator.database, record.key).stream())
+          .flatMap(operator -> record.stateIn(operator.database).stream())
           .forEach(record::allowReturnOf);
     }
-  }
-
-  private static Optional<State> stateIn(SimulatedDatabase database, RecordKey key) {
-    return database
-        .store
-        .read(key)
-        .filter(stored -> stored.header().kind() == PayloadKind.VALUE)
-        .map(stored -> new State(stored.payload(), stored.header().expiration()));
   }
 
   /**
@@ -209,7 +200,7 @@ public final class CombinedSimulation {
             && record.establishedNanos() < since
             && database.gc.isCaughtUpInView()
             && world.catchUpOf(slot) == CatchUp.COMPLETE
-            && !stateIn(database, record.key).equals(expected)) {
+            && !record.stateIn(database).equals(expected)) {
           throw new SimulationException(
               Guarantee.STATUS_IS_TRUE,
               "operator %d has caught up, but has %s for %s"
@@ -310,7 +301,7 @@ public final class CombinedSimulation {
       Optional<State> expected = liveState(record).filter(_ -> !world.scenario.isMixed());
       for (int slot : replicasOf(record.key)) {
         if (expected.isPresent()
-            && !stateIn(world.operator(slot).database, record.key).equals(expected)) {
+            && !record.stateIn(world.operator(slot).database).equals(expected)) {
           return Optional.of("operator %d lacks %s".formatted(slot, record.key));
         }
       }

@@ -244,6 +244,7 @@ public final class MixedSimulation {
     int leaver = awaySlot.orElseGet(this::anyMember);
     int joiner = nextSpareSlot++;
     world.trace(() -> "operator %d replaces %d".formatted(joiner, leaver));
+    awaySlot.ifPresent(this::allowForCopyWithout);
     List<Integer> next = new ArrayList<>(members());
     next.set(next.indexOf(leaver), joiner);
     world
@@ -265,6 +266,23 @@ public final class MixedSimulation {
     idle(Recovery.SETTLING_NANOS);
     // What a read returns may depend on which replicas answer first.
     IntStream.range(0, 3).forEach(_ -> workload.readAll());
+  }
+
+  /**
+   * Lets a deleted value return if two of the four sources hold it, as they do once a joiner of the
+   * reference has copied it from the replica that missed the delete. A copy cannot outvote them.
+   */
+  private void allowForCopyWithout(int absentSlot) {
+    for (RecordModel record : workload.records()) {
+      List<RecordModel.State> held =
+          members().stream()
+              .filter(slot -> slot != absentSlot)
+              .flatMap(slot -> record.stateIn(database(slot)).stream())
+              .toList();
+      if (record.certainState().equals(Optional.of(RecordModel.ABSENT)) && held.size() > 1) {
+        held.forEach(record::allowReturnOf);
+      }
+    }
   }
 
   /**

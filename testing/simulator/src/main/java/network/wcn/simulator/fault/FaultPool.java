@@ -16,6 +16,7 @@ import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.UniformLayout;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.world.FileDamage;
 import network.wcn.simulator.world.SimulatedChain;
@@ -63,6 +64,9 @@ public final class FaultPool {
 
   /** Operators that have not caught up since the last rebuild, migration or clock correction. */
   private final Set<Integer> laggingSlots = new TreeSet<>();
+
+  /** Suspended machines whose wall clock was set back, so that neither clock shows the pause. */
+  private final Set<Integer> hiddenPauseSlots = new TreeSet<>();
 
   /** When each operator last came back, or got space again. */
   private final Map<Integer, Long> returnedAtNanos = new HashMap<>();
@@ -238,6 +242,11 @@ public final class FaultPool {
     database(slot).restart();
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
     world.nodes().forEach(SimulatedNode::sampleClocks);
+    if (hiddenPauseSlots.remove(slot)) {
+      // As the manual states, its status may be outdated until the lease has run out.
+      world.wake();
+      world.pass(DatabaseGc.LEASE_SECONDS * World.SECOND);
+    }
   }
 
   private void toggleFullDisks() {
@@ -401,6 +410,9 @@ public final class FaultPool {
       // Replicas discard the repair history that they recorded under the wrong time.
       mayUndoDeletes |= isCopying();
       laggingSlots.addAll(world.chain.keyspacesInUse().getFirst().members());
+      awaySlots.stream()
+          .filter(slot -> database(slot).isSuspended())
+          .forEach(hiddenPauseSlots::add);
     }
     clockErrorSeconds = seconds;
     world.nodes().forEach(SimulatedNode::sampleClocks);

@@ -9,9 +9,11 @@ import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
+import network.wcn.simulator.world.SimulatedDatabase;
 
 /**
  * Models what a read of one record may return, if clients take turns: the last write that was
@@ -92,6 +94,15 @@ public final class RecordModel {
     return uncertainStates.isEmpty() && staleStates.stream().allMatch(current::equals)
         ? Optional.of(current)
         : Optional.empty();
+  }
+
+  /** Returns the value that a database holds for this record, even if it has expired. */
+  public Optional<State> stateIn(SimulatedDatabase database) {
+    return database
+        .store
+        .read(key)
+        .filter(stored -> stored.header().kind() == PayloadKind.VALUE)
+        .map(stored -> new State(stored.payload(), stored.header().expiration()));
   }
 
   /** Returns when the present state was acknowledged or first read. */

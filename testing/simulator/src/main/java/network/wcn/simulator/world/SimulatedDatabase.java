@@ -258,7 +258,7 @@ public final class SimulatedDatabase {
     suspendedSinceNanos = OptionalLong.empty();
   }
 
-  boolean isSuspended() {
+  public boolean isSuspended() {
     return suspendedSinceNanos.isPresent();
   }
 
