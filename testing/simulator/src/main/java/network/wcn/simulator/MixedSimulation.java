@@ -244,7 +244,7 @@ public final class MixedSimulation {
     int leaver = awaySlot.orElseGet(this::anyMember);
     int joiner = nextSpareSlot++;
     world.trace(() -> "operator %d replaces %d".formatted(joiner, leaver));
-    awaySlot.ifPresent(this::allowForCopyWithout);
+    awaySlot.ifPresent(this::allowDeletedValuesToReturn);
     List<Integer> next = new ArrayList<>(members());
     next.set(next.indexOf(leaver), joiner);
     world
@@ -272,15 +272,16 @@ public final class MixedSimulation {
    * Lets a deleted value return if two of the four sources hold it, as they do once a joiner of the
    * reference has copied it from the replica that missed the delete. A copy cannot outvote them.
    */
-  private void allowForCopyWithout(int absentSlot) {
+  private void allowDeletedValuesToReturn(int absentSlot) {
     for (RecordModel record : workload.records()) {
-      List<RecordModel.State> held =
+      List<RecordModel.State> storedValues =
           members().stream()
               .filter(slot -> slot != absentSlot)
               .flatMap(slot -> record.stateIn(database(slot)).stream())
               .toList();
-      if (record.certainState().equals(Optional.of(RecordModel.ABSENT)) && held.size() > 1) {
-        held.forEach(record::allowReturnOf);
+      if (record.certainState().equals(Optional.of(RecordModel.ABSENT))
+          && storedValues.size() > 1) {
+        storedValues.forEach(record::allowReturnOf);
       }
     }
   }
