@@ -65,8 +65,8 @@ public final class FaultPool {
   /** Operators that have not caught up since the last rebuild, migration or clock correction. */
   private final Set<Integer> laggingSlots = new TreeSet<>();
 
-  /** Suspended machines whose wall clock was set back, so that neither clock shows the pause. */
-  private final Set<Integer> hiddenPauseSlots = new TreeSet<>();
+  /** The wall clock's time at which each suspended machine stopped. */
+  private final Map<Integer, Long> suspendedAtUnixSeconds = new HashMap<>();
 
   /** When each operator last came back, or got space again. */
   private final Map<Integer, Long> returnedAtNanos = new HashMap<>();
@@ -222,6 +222,7 @@ public final class FaultPool {
       world.trace(() -> "operator " + slot + " is suspended");
       world.network.cutOff(slot);
       database(slot).suspend();
+      suspendedAtUnixSeconds.put(slot, world.clocks.unixSeconds());
       world.wake();
       world.pass(120 * World.SECOND);
     } else {
@@ -242,8 +243,10 @@ public final class FaultPool {
     database(slot).restart();
     world.operator(slot).nodes.forEach(SimulatedNode::restart);
     world.nodes().forEach(SimulatedNode::sampleClocks);
-    if (hiddenPauseSlots.remove(slot)) {
-      // As the manual states, its status may be outdated until the lease has run out.
+    Long suspendedAt = suspendedAtUnixSeconds.remove(slot);
+    if (suspendedAt != null
+        && Math.abs(world.clocks.unixSeconds() - suspendedAt) <= 2 * DatabaseGc.LEASE_SECONDS) {
+      // The clock was set back by about the length of the suspension, so the lease is still valid.
       world.wake();
       world.pass(DatabaseGc.LEASE_SECONDS * World.SECOND);
     }
@@ -410,9 +413,6 @@ public final class FaultPool {
       // Replicas discard the repair history that they recorded under the wrong time.
       mayUndoDeletes |= isCopying();
       laggingSlots.addAll(world.chain.keyspacesInUse().getFirst().members());
-      awaySlots.stream()
-          .filter(slot -> database(slot).isSuspended())
-          .forEach(hiddenPauseSlots::add);
     }
     clockErrorSeconds = seconds;
     world.nodes().forEach(SimulatedNode::sampleClocks);

@@ -258,7 +258,7 @@ public final class SimulatedDatabase {
     suspendedSinceNanos = OptionalLong.empty();
   }
 
-  public boolean isSuspended() {
+  boolean isSuspended() {
     return suspendedSinceNanos.isPresent();
   }
 
