@@ -18,7 +18,8 @@ import network.wcn.domain.replica.ReferenceOrigin;
  *
  * <p>A new <em>generation</em> begins whenever the database may have missed writes: when it starts,
  * when its health changes, however briefly, and when no connected node has checked in for the
- * length of a lease. The leader then compares it with all peers immediately.
+ * length of a lease. The leader then compares it with all peers immediately. A step of the wall
+ * clock counts as time without a check-in, because it is the only sign of a suspension.
  *
  * <p>Only the coordinators know of all other {@link MissedWrites}. The database lists the shards
  * that they report until the leader has fetched them. The list is not saved, because a restart
@@ -38,6 +39,12 @@ public final class DatabaseGc {
   private Health health = Health.INCOMPLETE;
   private long lastTickUptimeSeconds;
 
+  /**
+   * The wall clock minus the uptime. It changes when the clock is set, and when the machine is
+   * suspended, because the uptime then stands still.
+   */
+  private long clockOffsetSeconds;
+
   /** For how long the database has received writes without any node checking in. */
   private long secondsWithoutCheckIn;
 
@@ -46,6 +53,9 @@ public final class DatabaseGc {
 
   /** The uptime at which the latest check-in of a connected node expires. */
   private long connectedUntilSeconds = Long.MIN_VALUE;
+
+  /** The clock offset at the latest check-in of a connected node. */
+  private long connectedClockOffsetSeconds;
 
   /** The Unix time at which repairs were last possible; at first, the end of the previous run. */
   private long lastConnectedSeconds;
@@ -94,6 +104,7 @@ public final class DatabaseGc {
       long uptimeSeconds, long wallSeconds, long newestWriteSeconds, Health newHealth) {
     long elapsed = uptimeSeconds - lastTickUptimeSeconds;
     lastTickUptimeSeconds = uptimeSeconds;
+    clockOffsetSeconds = wallSeconds - uptimeSeconds;
     if (newHealth != health) {
       health = newHealth;
       requestRepair();
@@ -179,21 +190,23 @@ public final class DatabaseGc {
 
   /**
    * Handles a node's check-in. A connected node takes or renews the lease unless another node holds
-   * it, and the leader's results are stored.
+   * it, and the leader's results are stored. Call this after a tick.
    */
   public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
     secondsWithoutCheckIn = 0;
     hasRepairingNodes = true;
     hasNewConnectedCheckIn |= node.isConnected();
     node.missed().ifPresent(update -> missed.addAll(update.reported()));
+    long suspendedSeconds = Math.abs(clockOffsetSeconds - connectedClockOffsetSeconds);
     // No connected node has checked in lately, so the database may have missed writes.
-    if (uptimeSeconds > connectedUntilSeconds) {
+    if (uptimeSeconds + suspendedSeconds > connectedUntilSeconds) {
       requestRepair();
     }
     if (!node.isConnected() || health == Health.INCOMPLETE) {
       return status();
     }
     connectedUntilSeconds = uptimeSeconds + LEASE_SECONDS;
+    connectedClockOffsetSeconds = clockOffsetSeconds;
     // A leader of a release before 0.8.0 would never fetch the reported shards.
     boolean replacesOlderNode = node.missed().isPresent() && !leaderFetchesMissed;
     if (node.id() != leaderId && uptimeSeconds <= leaseEndSeconds && !replacesOlderNode) {

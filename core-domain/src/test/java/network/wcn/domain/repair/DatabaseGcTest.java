@@ -16,6 +16,7 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class DatabaseGcTest {
@@ -201,5 +202,19 @@ class DatabaseGcTest {
 
     assertThat(checkIn(2).isCallerLeader()).isTrue();
     assertThat(gc.status().generation()).isEqualTo(first.generation());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"45, 1", "-45, 1", "10, 1", "9, 0", "-2, 0"})
+  void timeThatOnlyTheWallClockShowsCountsTowardsAnOutage(long seconds, long newGenerations) {
+    run(0);
+    long generation = checkIn(1).generation();
+
+    wall += seconds;
+    run(1);
+    assertThat(checkIn(1).generation()).isEqualTo(generation + newGenerations);
+
+    run(1);
+    assertThat(checkIn(1).generation()).isEqualTo(generation + newGenerations);
   }
 }

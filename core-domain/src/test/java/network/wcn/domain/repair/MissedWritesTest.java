@@ -107,6 +107,19 @@ class MissedWritesTest {
   }
 
   @Test
+  void aSuspendedMachineCatchesUpEvenIfItsPeersHaveForgottenItsAbsence() {
+    c.isUp = false;
+    missUntold(key(1));
+    network.passSeconds(45);
+    List.of(a, b).forEach(restarted -> restarted.missedWrites = new MissedWrites(2_000));
+    c.isUp = true;
+
+    network.settle();
+
+    assertHasCaughtUp();
+  }
+
+  @Test
   void anIsolatedNodeDoesNotReportTheOthersAsAbsent() {
     IntStream.range(0, 20)
         .forEach(_ -> c.missedWrites.noteAbsences(c.driver.neighbours(), _ -> false));
