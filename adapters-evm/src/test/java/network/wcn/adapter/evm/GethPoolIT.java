@@ -11,7 +11,9 @@ import org.junit.jupiter.api.condition.EnabledIf;
     value = "network.wcn.adapter.evm.Geth#isWanted",
     disabledReason = "needs --long and geth")
 class GethPoolIT extends StuckTransactionSuite {
-  private final Geth geth = opened(new Geth("--dev.period=1", "--miner.gasprice=" + Geth.HIGH_TIP));
+  // At the high tip, funding a new account costs more than geth's default fee cap.
+  private final Geth geth =
+      opened(new Geth("--dev.period=1", "--miner.gasprice=" + Geth.HIGH_TIP, "--rpc.txfeecap=0"));
 
   @Override
   URI fundAndStopMining(OperatorId account) {
