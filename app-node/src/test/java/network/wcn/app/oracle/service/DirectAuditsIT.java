@@ -164,9 +164,11 @@ class DirectAuditsIT {
       auditUnderAttack(network);
 
       assertThat(tally(VICTIM).counted()).isZero();
+      // The victim reads the planted map headers from its peers when it starts to purge those maps.
+      Set<Namespace> internal = Set.of(Namespace.OF_NODES, Namespace.OF_MAP_HEADERS);
       assertThat(audited)
           .as("granted, private and verified")
-          .filteredOn(namespace -> !namespace.equals(Namespace.OF_NODES))
+          .filteredOn(namespace -> !internal.contains(namespace))
           .hasSize(3);
 
       // On a slow link, a read fails like this if the attacker has made the value huge.
