@@ -110,6 +110,8 @@ public record KeySpaceRegistration(
         throw new CommandException(
             "somebody else has changed the key spaces meanwhile; list them, and repeat this command");
       }
+      // A new client may take its view from any node.
+      int _ = awaitNodes(view.get(), parentKey);
     } catch (OperationException e) {
       throw new CommandException(
           "the namespace cannot be read in the parent network: " + e.getMessage(), e);

@@ -4,6 +4,7 @@ import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -98,14 +99,15 @@ class KeySpaceIT {
             config.namespace(),
             config.namespaceKey());
     try (WcnClient client = WcnClient.builder().config(withoutKey).connect()) {
-      await()
-          .untilAsserted(() ->
-              assertThatThrownBy(() -> client.records().get("cart"))
-                  .hasMessageContaining("is in a registered key space"));
+      assertThatThrownBy(() -> client.records().get("cart"))
+          .hasMessageContaining("is in a registered key space");
     }
   }
 
-  /** Only the command's provider shows the address, with which clients could already write. */
+  /**
+   * Only the command's provider shows the address. Some clients could already write with it, and
+   * others would not find it, so the command must not succeed.
+   */
   private static void assertLaggingNodesRefuseReadsOnceThereIsAnAddress(
       Path net, ClientConfig client, Path child, Records records) {
     NetworkDirectory owner = new NetworkDirectory(net);
@@ -122,13 +124,32 @@ class KeySpaceIT {
               KeySpaceRegistration.callFor(view, edit).ifPresent(parent::submit);
               chain.set(parent.view());
             } else {
-              chain.set(view.withSettings(KeySpaceSettings.appliedTo(view.settings(), next)));
+              chain.set(successorOf(view, next));
             }
           };
-      new KeySpaceRegistration(chain::get, editor, output)
-          .add("eu", client, target.nodes(), target.clusterKey().orElseThrow(), () -> {});
+      KeySpaceRegistration registration = new KeySpaceRegistration(chain::get, editor, output);
+
+      assertThatThrownBy(() ->
+              registration.add(
+                  "eu", client, target.nodes(), target.clusterKey().orElseThrow(), () -> {}))
+          .hasMessageContaining("these nodes have not seen the change");
+      assertThat(KeySpaceSettings.in(chain.get().settings()).entries())
+          .singleElement()
+          .matches(entry -> !entry.isPending());
     }
     assertThatThrownBy(() -> records.get("cart")).hasMessageContaining("key space");
+  }
+
+  private static ContractView successorOf(ContractView view, KeySpaceRegistry registry) {
+    return new ContractView(
+        view.owner(),
+        KeySpaceSettings.appliedTo(view.settings(), registry),
+        view.operatorSlots(),
+        view.keyspaces(),
+        view.keyspaceVersion(),
+        view.migration(),
+        view.maintenance(),
+        view.version().add(BigInteger.ONE));
   }
 
   /** The chain accepts each change, but neither the command nor the nodes see it yet. */
