@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,6 +25,9 @@ class ChangedMachinesIT {
 
   /** Above those of {@code TestPorts}, whose blocks are too small for six machines. */
   private static final int BASE_PORT = 28_000;
+
+  /** Warnings about disk space depend on the host that runs the test. */
+  private static final String DISK_ADVICE = "docs/operate/disk.md";
 
   @TempDir private Path directory;
 
@@ -139,7 +143,9 @@ class ChangedMachinesIT {
     assertEquals(replicas, status.get("replicas").asInt());
     assertEquals(hosts, status.get("machines").findValuesAsText("host"));
     assertEquals(hosts.size(), status.get("machines").findValues("voter").size());
-    assertTrue(status.get("next").isEmpty(), status::toString);
+    assertThat(status.get("next").valueStream().map(JsonNode::asText))
+        .filteredOn(advice -> !advice.contains(DISK_ADVICE))
+        .isEmpty();
     String findings = machines.network("doctor").out();
     assertTrue(findings.contains("voters: " + hosts.size() + " members"), findings);
   }
