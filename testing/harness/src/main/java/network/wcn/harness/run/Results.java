@@ -21,6 +21,8 @@ record Results(List<Result> all) {
   /** The reports have the rest of a long stack trace. */
   private static final int MAX_FAILURE_LINES = 30;
 
+  private static final int TOP_FRAMES = 4;
+
   enum Outcome {
     PASSED,
     FAILED,
@@ -141,14 +143,27 @@ record Results(List<Result> all) {
     }
     for (Result failed : with(Outcome.FAILED)) {
       lines.add("FAILED: " + failed.test());
-      failed
-          .detail()
-          .strip()
-          .lines()
+      shortTrace(failed).stream()
           .limit(MAX_FAILURE_LINES)
           .forEach(line -> lines.add("    " + line));
     }
     lines.add("Total: " + totals());
     return lines;
+  }
+
+  /**
+   * Keeps each exception's message, its top frames and the frames of the test. If another thread
+   * has thrown the failure, the test appears only in a cause or a suppressed exception.
+   */
+  private static List<String> shortTrace(Result failed) {
+    List<String> kept = new ArrayList<>();
+    int depth = 0;
+    for (String line : failed.detail().strip().lines().toList()) {
+      depth = line.strip().startsWith("at ") ? depth + 1 : 0;
+      if (depth <= TOP_FRAMES || line.contains(failed.testClass())) {
+        kept.add(line);
+      }
+    }
+    return kept;
   }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -47,6 +48,18 @@ class TestRunTest {
     }
   }
 
+  static class FailureFromElsewhere {
+    @Test
+    void fails() {
+      StackTraceElement[] frames = new StackTraceElement[100];
+      Arrays.fill(frames, new StackTraceElement("Transport", "read", "Transport.java", 1));
+      RuntimeException failure = new IllegalStateException("refused");
+      failure.setStackTrace(frames);
+      failure.addSuppressed(new IllegalStateException("called from here"));
+      throw failure;
+    }
+  }
+
   static class Exiting {
     @Test
     void exits() {
@@ -81,6 +94,12 @@ class TestRunTest {
     assertThat(summary(Tier.DEFAULT, Mixed.class, BrokenCleanup.class))
         .contains("the first failure", "the second failure", "isSkipped(): needs a tool")
         .endsWith("\nTotal: 1 passed, 2 failed, 1 skipped");
+  }
+
+  @Test
+  void aFailureOfAnotherThreadShowsTheLineOfTheTest() throws Exception {
+    assertThat(summary(Tier.DEFAULT, FailureFromElsewhere.class))
+        .contains("refused", "Transport.read", "FailureFromElsewhere.fails(TestRunTest.java:");
   }
 
   @Test
