@@ -197,9 +197,9 @@ public final class DatabaseGc {
     hasRepairingNodes = true;
     hasNewConnectedCheckIn |= node.isConnected();
     node.missed().ifPresent(update -> missed.addAll(update.reported()));
-    long suspendedSeconds = Math.abs(clockOffsetSeconds - connectedClockOffsetSeconds);
+    long clockStepSeconds = Math.abs(clockOffsetSeconds - connectedClockOffsetSeconds);
     // No connected node has checked in lately, so the database may have missed writes.
-    if (uptimeSeconds + suspendedSeconds > connectedUntilSeconds) {
+    if (uptimeSeconds + clockStepSeconds > connectedUntilSeconds) {
       requestRepair();
     }
     if (!node.isConnected() || health == Health.INCOMPLETE) {
