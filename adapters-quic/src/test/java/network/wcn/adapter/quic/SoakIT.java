@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * began.
  *
  * <p>Each QUIC library has one small round of it with itself. With {@code -Dwcn.long=true} every
- * pair has two minutes.
+ * pair has up to two minutes.
  */
 @ParameterizedClass
 @MethodSource("pairs")
@@ -50,6 +50,13 @@ class SoakIT extends RpcFixture {
   private static final Duration TIME = Duration.ofMinutes(TestTier.size(0, 2));
   private static final int CALLS = TestTier.size(4_000, 10_000);
   private static final int ABANDONED = 1_000;
+
+  /**
+   * Keeps the connection below 900,000 streams, after which {@code ConnectionRecycler} closes it
+   * and calls fail. A fast machine would get that far in the time.
+   */
+  private static final int MAX_ROUNDS = 800_000 / (CALLS + ABANDONED);
+
   private static final int CROWDS = TestTier.size(3, 5);
   private static final int CROWD = 100;
   private static final int FRAMES = TestTier.size(24, 64);
@@ -107,7 +114,7 @@ class SoakIT extends RpcFixture {
     do {
       work(client, link);
       rounds++;
-    } while (!end.hasPassed(Ticker.system()));
+    } while (rounds < MAX_ROUNDS && !end.hasPassed(Ticker.system()));
 
     // A server keeps some closed connections for a while.
     Use after =
