@@ -4,7 +4,6 @@ import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.math.BigInteger;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -19,9 +18,12 @@ import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.GatewayLeftovers;
 import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.domain.membership.Ledger;
+import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.onchain.KeySpaceSettings;
@@ -120,11 +122,12 @@ class KeySpaceIT {
           edit -> {
             ContractView view = parent.view();
             KeySpaceRegistry next = edit.apply(KeySpaceSettings.in(view.settings()));
+            Optional<ContractCall> call = KeySpaceRegistration.callFor(view, edit);
             if (next.entries().getFirst().isPending()) {
-              KeySpaceRegistration.callFor(view, edit).ifPresent(parent::submit);
+              call.ifPresent(parent::submit);
               chain.set(parent.view());
             } else {
-              chain.set(successorOf(view, next));
+              chain.set(viewAfter(view, call.orElseThrow()));
             }
           };
       KeySpaceRegistration registration = new KeySpaceRegistration(chain::get, editor, output);
@@ -140,16 +143,10 @@ class KeySpaceIT {
     assertThatThrownBy(() -> records.get("cart")).hasMessageContaining("key space");
   }
 
-  private static ContractView successorOf(ContractView view, KeySpaceRegistry registry) {
-    return new ContractView(
-        view.owner(),
-        KeySpaceSettings.appliedTo(view.settings(), registry),
-        view.operatorSlots(),
-        view.keyspaces(),
-        view.keyspaceVersion(),
-        view.migration(),
-        view.maintenance(),
-        view.version().add(BigInteger.ONE));
+  private static ContractView viewAfter(ContractView view, ContractCall call) {
+    LedgerOutcome outcome =
+        Ledger.showing(view).apply(view.owner(), call, /* blockTimeSeconds= */ 0);
+    return ((LedgerOutcome.Changed) outcome).next().view();
   }
 
   /** The chain accepts each change, but neither the command nor the nodes see it yet. */
