@@ -53,7 +53,7 @@ class SoakIT extends RpcFixture {
 
   /**
    * Keeps the connection below 900,000 streams, after which {@code ConnectionRecycler} closes it
-   * and calls fail. A fast machine would get that far in the time.
+   * and calls fail. A fast machine opens that many in two minutes.
    */
   private static final int MAX_ROUNDS = 800_000 / (CALLS + ABANDONED);
 

@@ -110,7 +110,7 @@ public record KeySpaceRegistration(
         throw new CommandException(
             "somebody else has changed the key spaces meanwhile; list them, and repeat this command");
       }
-      // A new client may take its view from any node.
+      // A client that connects to a lagging node would not learn the address.
       int _ = awaitNodes(view.get(), parentKey);
     } catch (OperationException e) {
       throw new CommandException(
