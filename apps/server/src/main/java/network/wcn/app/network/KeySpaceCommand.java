@@ -116,6 +116,7 @@ final class KeySpaceCommand extends CommandGroup {
     try (RunningNetwork parent = options.connect()) {
       registration(parent, options)
           .remove(name, isForced, () -> Optional.of(parent.plan().clusterKey()));
+      options.note("Back up this network now: its earlier backups do not know of the removal.");
     }
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.network.folder.NetworkDirectory;
@@ -24,25 +25,31 @@ import network.wcn.wire.onchain.ReleaseSettings;
  * The key spaces that were registered after a backup was made. Without them, a restored network
  * would serve their namespaces itself, with the records of that time. They are taken from the view
  * that the owner's directory keeps beside the owner's key.
+ *
+ * @param removed the backup's entries that this view no longer has. They are restored all the same,
+ *     because the backup has none of their records
  */
-record LaterRegistrations(KeySpaceRegistry registry) {
+record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
   static final String REMINDER =
-      "If a key space was registered after that time, check that wcn network key-space list shows it before you start its clients. Otherwise they get outdated records; see docs/deploy/key-spaces.md#restoring.";
+      "If a key space was registered or removed after that time, check wcn network key-space list before you start its clients. Otherwise they may get outdated records; see docs/deploy/key-spaces.md#restoring.";
 
   private static final Release FIRST_WITH_KEY_SPACES = new Release(0, 7, 0);
 
   /** Returns none if the view is missing, older than the backup, or of an unrelated network. */
   static LaterRegistrations find(
       Path keyFile, ViewBackup backup, ClusterKey clusterKey, Consumer<String> warnings) {
-    List<KeySpaceRegistry.Entry> known = KeySpaceSettings.in(backup.view().settings()).entries();
-    return new LaterRegistrations(
+    KeySpaceRegistry known = KeySpaceSettings.in(backup.view().settings());
+    KeySpaceRegistry latest =
         read(keyFile.resolveSibling(NetworkDirectory.VIEW), warnings)
             .filter(saved -> mayBeNewer(saved, backup))
             .map(saved -> KeySpaceSettings.in(saved.view().settings()))
-            .orElse(KeySpaceRegistry.EMPTY)
-            .without(entry ->
-                known.contains(entry)
-                    || KeySpaceAddress.open(entry.sealedAddress(), clusterKey).isEmpty()));
+            .orElse(known);
+    KeySpaceRegistry registered =
+        latest.without(entry -> KeySpaceAddress.open(entry.sealedAddress(), clusterKey).isEmpty());
+    return new LaterRegistrations(
+        registered.without(known.entries()::contains),
+        known.without(
+            entry -> entry.isPending() || registered.find(entry.namespace()).isPresent()));
   }
 
   /** A network that was restored before has another address, and counts its versions anew. */
@@ -81,10 +88,18 @@ record LaterRegistrations(KeySpaceRegistry registry) {
   }
 
   List<String> warnings() {
-    return registry.entries().stream()
-        .map(entry ->
-            "the namespace %s stays in the key space %s, as the owner's directory says. Any records of it in the backup are not served"
-                .formatted(entry.namespace(), entry.name()))
+    return Stream.concat(
+            describe(
+                registry,
+                "the namespace %s stays in the key space %s, as the owner's directory says. Any records of it in the backup are not served"),
+            describe(
+                removed,
+                "the namespace %s is restored in the key space %s, although the owner's directory does not list it there. If you had removed it, remove it again before you start its clients"))
         .toList();
+  }
+
+  private static Stream<String> describe(KeySpaceRegistry registry, String format) {
+    return registry.entries().stream()
+        .map(entry -> format.formatted(entry.namespace(), entry.name()));
   }
 }

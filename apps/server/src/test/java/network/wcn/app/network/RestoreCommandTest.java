@@ -222,6 +222,31 @@ class RestoreCommandTest {
         .isTrue();
   }
 
+  @Test
+  void aKeySpaceThatWasRemovedAfterTheBackupIsRestoredWithAWarning() throws IOException {
+    NetworkPlan plan = restored("lost", "--host 127.0.0.1");
+    Bytes address =
+        new KeySpaceAddress(NetworkPlan.random().clusterKey(), List.of()).seal(plan.clusterKey());
+    KeySpaceRegistry registry =
+        new KeySpaceRegistry(List.of(new KeySpaceRegistry.Entry("eu", Namespace.SHARED, address)));
+    ContractView latest = savedView("lost");
+    ContractView backedUp =
+        latest.withSettings(KeySpaceSettings.appliedTo(latest.settings(), registry));
+    Path file = root.resolve("registered.wcn");
+    new BackupWriter(
+            Files.newOutputStream(file),
+            new ViewBackup(NetworkPlan.random().address(), backedUp),
+            plan.owner().cipher(),
+            Instant.EPOCH)
+        .finish();
+
+    Commands.Result result =
+        restore(file, root.resolve("lost/owner/owner.key"), "again --host 127.0.0.1");
+
+    assertThat(result.err()).contains("is restored in the key space eu", "remove it again");
+    assertThat(KeySpaceSettings.in(savedView("again").settings())).isEqualTo(registry);
+  }
+
   private ContractView savedView(String name) throws IOException {
     return ViewBackup.decode(Bytes.wrap(Files.readAllBytes(root.resolve(name, "owner/view"))))
         .view();
