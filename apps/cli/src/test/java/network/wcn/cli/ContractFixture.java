@@ -49,7 +49,7 @@ import picocli.CommandLine.IFactory;
  */
 public final class ContractFixture implements IFactory {
   private static final Bytes SECRET = Bytes.wrap(new byte[ClusterKey.SIZE_BYTES]);
-  private static final ClusterKey KEY = new ClusterKey(SECRET);
+  public static final ClusterKey KEY = new ClusterKey(SECRET);
   private static final String PROVIDER_URL = "http://chain.example";
   private static final String CONTRACT = "0x" + "c0".repeat(20);
 

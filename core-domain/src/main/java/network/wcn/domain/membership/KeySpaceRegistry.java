@@ -17,12 +17,13 @@ import network.wcn.domain.operation.Refusal;
  *
  * <p>A namespace is never in two places. Registering it first stops its writes in the parent. If it
  * is then found empty, it is <em>closed</em>: the parent refuses its reads too. Only then do
- * clients learn the key space's address. Nodes can be one step apart, so a removal closes it first
- * as well.
+ * clients learn the key space's address. A removal takes the address away first, and the parent
+ * refuses the namespace until no client uses that address. It cannot be undone midway, because the
+ * registry no longer says which network had the records.
  *
  * <pre>
  *  add     no entry ─▶ read-only ─▶ closed ─▶ address
- *  remove  address ─▶ closed ─▶ no entry
+ *  remove  address ─▶ being removed ─▶ no entry
  * </pre>
  *
  * @see "docs/deploy/key-spaces.md"
@@ -30,17 +31,27 @@ import network.wcn.domain.operation.Refusal;
 public record KeySpaceRegistry(List<Entry> entries) {
   public static final KeySpaceRegistry EMPTY = new KeySpaceRegistry(List.of());
 
-  /** No client can open this address. Nodes of 0.7.0 refuse reads and writes, as for any other. */
+  // No client can open these addresses. Nodes of 0.7.0 refuse reads and writes, as for any other.
   private static final Bytes CLOSED = Bytes.of((byte) 0);
+  private static final Bytes BEING_REMOVED = Bytes.of((byte) 1);
 
   /** Longer than a node works on one operation. */
   private static final Duration MAX_OPERATION_TIME = Duration.ofSeconds(10);
 
   /**
+   * A client follows the view of one node. It takes up to 10 seconds to notice that this node is
+   * silent, and then has to fetch the view from another.
+   */
+  private static final Duration CLIENT_FAILOVER_TIME = Duration.ofSeconds(15);
+
+  /** How long a client tries each silent node while it looks for another. */
+  private static final Duration CLIENT_ATTEMPT_TIME = Duration.ofSeconds(2);
+
+  /**
    * One namespace of the key space {@code name}.
    *
    * @param sealedAddress how to reach the key space, encrypted with the parent's cluster key; empty
-   *     while the namespace is read-only, and a zero byte while it is closed
+   *     while the namespace is read-only, and a single byte while it is closed or being removed
    */
   public record Entry(String name, Namespace namespace, Bytes sealedAddress) {
     public Entry {
@@ -54,7 +65,11 @@ public record KeySpaceRegistry(List<Entry> entries) {
 
     /** Returns whether a registration or removal is unfinished. */
     public boolean isPending() {
-      return isReadOnly() || sealedAddress.equals(CLOSED);
+      return isReadOnly() || sealedAddress.equals(CLOSED) || isBeingRemoved();
+    }
+
+    public boolean isBeingRemoved() {
+      return sealedAddress.equals(BEING_REMOVED);
     }
 
     /** Returns whether the parent still serves reads, because no client has got an address. */
@@ -73,6 +88,17 @@ public record KeySpaceRegistry(List<Entry> entries) {
    */
   public static Duration timeToStopWrites(NetworkSettings settings) {
     return settings.eventPropagationLatency().plus(MAX_OPERATION_TIME);
+  }
+
+  /**
+   * Returns how long clients may keep using an address that the nodes no longer hand out. The key
+   * space cannot refuse them, because it does not know of the registry.
+   */
+  public static Duration timeToRedirectClients(NetworkSettings settings, int silentNodeCount) {
+    return settings
+        .eventPropagationLatency()
+        .plus(CLIENT_FAILOVER_TIME)
+        .plus(CLIENT_ATTEMPT_TIME.multipliedBy(silentNodeCount));
   }
 
   public Optional<Entry> find(Namespace namespace) {
@@ -118,33 +144,37 @@ public record KeySpaceRegistry(List<Entry> entries) {
 
   /**
    * Completes the registration of {@code namespace}, and gives the key space's other namespaces the
-   * same address.
+   * same address. Entries that are being removed get none.
    */
   public KeySpaceRegistry withAddress(String name, Namespace namespace, Bytes sealedAddress) {
-    return new KeySpaceRegistry(
-        entries.stream()
-            .map(entry ->
-                entry.name.equals(name) && (!entry.isPending() || entry.namespace.equals(namespace))
-                    ? new Entry(name, entry.namespace, sealedAddress)
-                    : entry)
-            .toList());
+    return replacingAddresses(
+        entry ->
+            entry.name.equals(name)
+                && !entry.isBeingRemoved()
+                && (!entry.isPending() || entry.namespace.equals(namespace)),
+        sealedAddress);
   }
 
   /** Returns the registry with {@code namespace} closed, if it was read-only. */
   public KeySpaceRegistry withoutReads(Namespace namespace) {
-    return closing(entry -> entry.namespace.equals(namespace) && entry.isReadOnly());
+    return replacingAddresses(
+        entry -> entry.namespace.equals(namespace) && entry.isReadOnly(), CLOSED);
   }
 
-  /** Returns the registry with the registered namespaces of the key space {@code name} closed. */
+  /**
+   * Begins the removal of the key space {@code name}. Read-only namespaces stay as they are,
+   * because the parent may have their records.
+   */
   public KeySpaceRegistry withoutAddress(String name) {
-    return closing(entry -> entry.name.equals(name) && !entry.isPending());
+    return replacingAddresses(
+        entry -> entry.name.equals(name) && !entry.isReadOnly(), BEING_REMOVED);
   }
 
-  private KeySpaceRegistry closing(Predicate<Entry> isClosed) {
+  private KeySpaceRegistry replacingAddresses(Predicate<Entry> isReplaced, Bytes address) {
     return new KeySpaceRegistry(
         entries.stream()
             .map(entry ->
-                isClosed.test(entry) ? new Entry(entry.name, entry.namespace, CLOSED) : entry)
+                isReplaced.test(entry) ? new Entry(entry.name, entry.namespace, address) : entry)
             .toList());
   }
 

@@ -35,9 +35,18 @@ class KeySpaceRegistryTest {
   @Test
   void theStepsBeforeAndAfterAnAddressRefuseReads() {
     KeySpaceRegistry closed = pending.withoutReads(SHOP);
+    KeySpaceRegistry withdrawn = closed.withAddress("eu", SHOP, ADDRESS).withoutAddress("eu");
 
     assertTrue(closed.refusalOf(new Operation.Get(SHOP, KEY)).orElseThrow().isRetryable());
-    assertEquals(closed, closed.withAddress("eu", SHOP, ADDRESS).withoutAddress("eu"));
+    assertTrue(withdrawn.refusalOf(new Operation.Get(SHOP, KEY)).orElseThrow().isRetryable());
+  }
+
+  @Test
+  void aRegistrationCannotUndoARemovalThatHasBegun() {
+    KeySpaceRegistry withdrawn = pending.withAddress("eu", SHOP, ADDRESS).withoutAddress("eu");
+
+    assertEquals(withdrawn, withdrawn.withoutReads(SHOP).withAddress("eu", SHOP, ADDRESS));
+    assertEquals(withdrawn, pending.withoutReads(SHOP).withoutAddress("eu"));
   }
 
   @Test

@@ -42,9 +42,13 @@ import network.wcn.wire.onchain.SettingsCodec;
  *
  * @param view reads the parent's current view
  * @param editor stores a change of the parent's registry, which {@code view} may show only later
+ * @param pause blocks for the time that nodes or clients need to follow a change
  */
 public record KeySpaceRegistration(
-    Supplier<ContractView> view, Consumer<UnaryOperator<KeySpaceRegistry>> editor, Output output) {
+    Supplier<ContractView> view,
+    Consumer<UnaryOperator<KeySpaceRegistry>> editor,
+    Consumer<Duration> pause,
+    Output output) {
   public static final String DESCRIPTION =
       "Stores namespaces in other networks, with their own regions and replica count.";
   public static final String ADD =
@@ -59,6 +63,13 @@ public record KeySpaceRegistration(
   private static final int PROPAGATION_ATTEMPTS = 10;
   private static final int ACCESS_ATTEMPTS = 4;
   private static final Duration ACCESS_RETRY_PAUSE = Duration.ofSeconds(2);
+
+  public KeySpaceRegistration(
+      Supplier<ContractView> view,
+      Consumer<UnaryOperator<KeySpaceRegistry>> editor,
+      Output output) {
+    this(view, editor, CommandShell::pause, output);
+  }
 
   private KeySpaceRegistry registry() {
     return KeySpaceSettings.in(view.get().settings());
@@ -91,7 +102,8 @@ public record KeySpaceRegistration(
               Optional.of(clusterKey),
               client.namespace(),
               client.namespaceKey()),
-          records.maxTtl());
+          records.maxTtl(),
+          isNew);
       if (isNew) {
         // The owner deletes records after this check, so everything else that can fail comes first.
         int _ = awaitNodes(view.get(), parentKey);
@@ -100,15 +112,14 @@ public record KeySpaceRegistration(
         requireEmpty(records);
       }
       if (registry().find(namespace).map(KeySpaceRegistry.Entry::isPending).orElse(true)) {
-        makePending(old -> old.withoutReads(namespace), parentKey);
+        int _ = awaitNodesOrWarn(store(old -> old.withoutReads(namespace)), parentKey);
       }
       Bytes address =
           new KeySpaceAddress(clusterKey, nodes.stream().map(ClientNode::toString).toList())
               .seal(parentKey);
       editor.accept(old -> old.withAddress(name, namespace, address));
       if (!registry().entries().contains(new KeySpaceRegistry.Entry(name, namespace, address))) {
-        throw new CommandException(
-            "somebody else has changed the key spaces meanwhile; list them, and repeat this command");
+        throw changedMeanwhile();
       }
       // A client that connects to a lagging node would not learn the address.
       int _ = awaitNodes(view.get(), parentKey);
@@ -127,6 +138,11 @@ public record KeySpaceRegistration(
     }
     if (clusterKey.equals(parentKey)) {
       throw new CommandException("a key space must be another network, with its own cluster key");
+    }
+    if (registry().named(name).stream().anyMatch(KeySpaceRegistry.Entry::isBeingRemoved)) {
+      throw new CommandException(
+          "the key space %s is being removed; finish that with key-space remove %1$s --force"
+              .formatted(name));
     }
     KeySpaceRegistry next = output.checked(() -> registry().withPending(name, namespace));
     String holder = next.find(namespace).orElseThrow().name();
@@ -171,9 +187,10 @@ public record KeySpaceRegistration(
 
   /**
    * Checks that the key space serves the client, supports atomic keys, and allows the parent's
-   * maximum TTL. Retries, because a new grant takes a moment to reach the nodes.
+   * maximum TTL. Warns if a new namespace has records there. Retries, because a new grant takes a
+   * moment to reach the nodes.
    */
-  private static void requireUsable(ClientConfig config, Duration parentMaxTtl) {
+  private void requireUsable(ClientConfig config, Duration parentMaxTtl, boolean isNew) {
     for (int attempt = 1; ; attempt++) {
       try (WcnClient client = WcnClient.builder().config(config).connect()) {
         var _ = client.records().getExp("probe");
@@ -184,6 +201,10 @@ public record KeySpaceRegistration(
           throw new CommandException(
               "the key space's maximum TTL must be at least this network's: "
                   + TimeToLive.describe(parentMaxTtl));
+        }
+        if (isNew && new NamespaceContent(client.records()).hasOrdinaryKeys()) {
+          output.warn(
+              "the key space already has records of this namespace, and clients will see them");
         }
         return;
       } catch (OperationException e) {
@@ -197,28 +218,37 @@ public record KeySpaceRegistration(
   }
 
   private void stopWrites(String name, Namespace namespace, ClusterKey parentKey) {
-    makePending(old -> old.withPending(name, namespace), parentKey);
-    Duration wait = KeySpaceRegistry.timeToStopWrites(SettingsCodec.decode(view.get().settings()));
-    output.note(
-        "Waiting %d s until no node accepts writes of the namespace..."
-            .formatted(wait.toSeconds()));
-    CommandShell.pause(wait);
+    ContractView pending = store(old -> old.withPending(name, namespace));
+    int _ = awaitNodesOrWarn(pending, parentKey);
+    waitUntil(
+        "no node accepts writes of the namespace",
+        KeySpaceRegistry.timeToStopWrites(SettingsCodec.decode(pending.settings())));
   }
 
-  /** Stores an idempotent edit that makes entries pending, and waits until the nodes have it. */
-  private void makePending(UnaryOperator<KeySpaceRegistry> edit, ClusterKey parentKey) {
+  private void waitUntil(String goal, Duration wait) {
+    output.note("Waiting %d s until %s...".formatted(wait.toSeconds(), goal));
+    pause.accept(wait);
+  }
+
+  /** Stores an idempotent edit that makes entries pending, and returns a view that shows it. */
+  private ContractView store(UnaryOperator<KeySpaceRegistry> edit) {
     editor.accept(edit);
     ContractView pending = view.get();
     if (callFor(pending, edit).isPresent()) {
       throw new CommandException(
-          "the provider does not show the pending registration yet. The namespace's writes stay stopped until you repeat this command");
+          "the provider does not show the pending change yet. The namespace's writes stay stopped until you repeat this command");
     }
-    int silentCount = awaitNodes(pending, parentKey);
+    return pending;
+  }
+
+  private int awaitNodesOrWarn(ContractView current, ClusterKey parentKey) {
+    int silentCount = awaitNodes(current, parentKey);
     if (silentCount > 0) {
       output.warn(
           "%d of %d nodes did not reply, and are assumed to be down"
-              .formatted(silentCount, KnownView.nodesOf(view.get(), parentKey).size()));
+              .formatted(silentCount, KnownView.nodesOf(current, parentKey).size()));
     }
+    return silentCount;
   }
 
   /**
@@ -243,7 +273,7 @@ public record KeySpaceRegistration(
 
   /**
    * Removes a key space. It would accept the writes of any client that still has its address, so
-   * the namespaces stay pending until no node hands that address out.
+   * the namespaces stay pending until no node hands that address out, and clients have noticed.
    *
    * @param parentKey returns empty if the parent's nodes cannot be asked
    */
@@ -252,19 +282,36 @@ public record KeySpaceRegistration(
     if (entries.isEmpty()) {
       throw new CommandException("there is no key space " + name);
     }
-    if (!isForced && !entries.stream().allMatch(KeySpaceRegistry.Entry::isReadOnly)) {
-      throw new CommandException(
-          "clients would no longer see the records in "
-              + name
-              + "; export them if you need them, and pass --force");
+    if (!entries.stream().allMatch(KeySpaceRegistry.Entry::isReadOnly)) {
+      if (!isForced) {
+        throw new CommandException(
+            "clients would no longer see the records in "
+                + name
+                + "; export them if you need them, and pass --force");
+      }
+      withdrawAddress(name, parentKey.get());
     }
-    if (isForced) {
-      parentKey.get().ifPresent(key -> makePending(old -> old.withoutAddress(name), key));
+    List<KeySpaceRegistry.Entry> withdrawn =
+        new KeySpaceRegistry(entries).withoutAddress(name).entries();
+    editor.accept(old -> old.without(withdrawn::contains));
+    if (!registry().named(name).isEmpty()) {
+      throw changedMeanwhile();
     }
-    editor.accept(old ->
-        old.without(
-            entry -> entry.name().equals(name) && (entry.isPending() || entries.contains(entry))));
     reportDone();
+  }
+
+  private void withdrawAddress(String name, Optional<ClusterKey> parentKey) {
+    ContractView pending = store(old -> old.withoutAddress(name));
+    int silentCount = parentKey.map(key -> awaitNodesOrWarn(pending, key)).orElse(0);
+    waitUntil(
+        "no client uses " + name,
+        KeySpaceRegistry.timeToRedirectClients(
+            SettingsCodec.decode(pending.settings()), silentCount));
+  }
+
+  private static CommandException changedMeanwhile() {
+    return new CommandException(
+        "somebody else has changed the key spaces meanwhile; list them, and repeat this command");
   }
 
   /**
@@ -286,16 +333,18 @@ public record KeySpaceRegistration(
     list(settings, output, new JsonObject());
   }
 
+  private static String remarkOn(KeySpaceRegistry.Entry entry) {
+    if (entry.isBeingRemoved()) {
+      return " (pending; repeat the removal)";
+    }
+    return entry.isPending() ? " (pending; repeat the registration)" : "";
+  }
+
   private static void list(ContractSettings settings, Output output, JsonObject json) {
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(settings).entries();
     String text =
         entries.stream()
-            .map(entry ->
-                "%s: %s%s"
-                    .formatted(
-                        entry.name(),
-                        entry.namespace(),
-                        entry.isPending() ? " (pending; repeat the registration or removal)" : ""))
+            .map(entry -> "%s: %s%s".formatted(entry.name(), entry.namespace(), remarkOn(entry)))
             .collect(Collectors.joining("\n"));
     output.answer(
         entries.isEmpty() ? "There are no key spaces." : text,

@@ -1,20 +1,33 @@
 package network.wcn.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.app.base.command.Output;
 import network.wcn.cli.ContractFixture;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.wire.onchain.KeySpaceSettings;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class KeySpaceCommandTest {
   private static final int OWNER = 0;
+  private static final KeySpaceRegistry REGISTERED =
+      new KeySpaceRegistry(
+          List.of(new KeySpaceRegistry.Entry("eu", Namespace.SHARED, Bytes.utf8("sealed"))));
 
   private final ContractFixture network = new ContractFixture();
 
@@ -22,15 +35,21 @@ class KeySpaceCommandTest {
     return KeySpaceSettings.in(network.view().settings());
   }
 
+  private void edit(UnaryOperator<KeySpaceRegistry> edit) {
+    KeySpaceRegistration.callFor(network.view(), edit)
+        .ifPresent(call -> network.submit(OWNER, call));
+  }
+
+  private void remove(Optional<ClusterKey> key, Consumer<Duration> pause) {
+    Output output = new Output();
+    CommandLine _ = new CommandLine(output.command());
+    new KeySpaceRegistration(network::view, this::edit, pause, output)
+        .remove("eu", /* isForced= */ true, () -> key);
+  }
+
   @Test
   void anInterruptedRemovalRefusesReadsAndStillNeedsForce() {
-    KeySpaceRegistry interrupted =
-        KeySpaceRegistry.EMPTY
-            .withPending("eu", Namespace.SHARED)
-            .withAddress("eu", Namespace.SHARED, Bytes.utf8("sealed"))
-            .withoutAddress("eu");
-    network.submit(
-        OWNER, KeySpaceRegistration.callFor(network.view(), _ -> interrupted).orElseThrow());
+    edit(_ -> REGISTERED.withoutAddress("eu"));
 
     int status = network.as(OWNER, "admin", "key-space", "remove", "eu", "--yes");
 
@@ -41,10 +60,7 @@ class KeySpaceCommandTest {
 
   @Test
   void aRemovalStaysPendingWhileANodeHandsOutTheAddress() {
-    KeySpaceRegistry pending = KeySpaceRegistry.EMPTY.withPending("eu", Namespace.SHARED);
-    KeySpaceRegistry registered = pending.withAddress("eu", Namespace.SHARED, Bytes.utf8("sealed"));
-    network.submit(
-        OWNER, KeySpaceRegistration.callFor(network.view(), _ -> registered).orElseThrow());
+    edit(_ -> REGISTERED);
     ContractView outdated = network.view();
     List<KeySpaceRegistry> whenAsked = new CopyOnWriteArrayList<>();
     try (ProbedNode current = new ProbedNode(network::view);
@@ -59,11 +75,31 @@ class KeySpaceCommandTest {
             network.readable(number).withNodes(List.of(current.endpoint(), second.endpoint())));
       }
 
-      int status = network.as(OWNER, "admin", "key-space", "remove", "eu", "--force", "--yes");
+      remove(Optional.of(ContractFixture.KEY), _ -> assertThat(whenAsked).hasSize(2));
 
-      assertThat(status).as(network.err()).isEqualTo(ExitStatus.DONE);
-      assertThat(whenAsked).hasSize(2).containsOnly(registered.withoutAddress("eu"));
+      assertThat(whenAsked).hasSize(2).containsOnly(REGISTERED.withoutAddress("eu"));
       assertThat(registry()).isEqualTo(KeySpaceRegistry.EMPTY);
     }
+  }
+
+  @Test
+  void aRemovalGivesClientsTimeToLeaveEvenIfItCannotAskTheNodes() {
+    edit(_ -> REGISTERED);
+    Map<Duration, KeySpaceRegistry> waits = new HashMap<>();
+
+    remove(Optional.empty(), wait -> waits.put(wait, registry()));
+
+    assertThat(waits)
+        .containsOnly(Map.entry(Duration.ofSeconds(20), REGISTERED.withoutAddress("eu")));
+    assertThat(registry()).isEqualTo(KeySpaceRegistry.EMPTY);
+  }
+
+  @Test
+  void aRemovalFailsIfTheKeySpaceIsRegisteredAgainMeanwhile() {
+    edit(_ -> REGISTERED);
+
+    assertThatThrownBy(() -> remove(Optional.empty(), _ -> edit(_ -> REGISTERED)))
+        .hasMessageContaining("somebody else has changed the key spaces");
+    assertThat(registry()).isEqualTo(REGISTERED);
   }
 }

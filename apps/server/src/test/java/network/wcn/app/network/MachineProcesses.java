@@ -95,10 +95,18 @@ final class MachineProcesses implements AutoCloseable {
   /** Ends machines by {@code kill -9}. If the server is a child of faketime, that ends with it. */
   void kill(List<Integer> machines) {
     List<Process> ending = machines.stream().map(running::remove).filter(Objects::nonNull).toList();
-    ending.stream()
-        .map(process -> process.children().findAny().orElse(process.toHandle()))
-        .forEach(ProcessHandle::destroyForcibly);
+    ending.stream().map(MachineProcesses::serverOf).forEach(ProcessHandle::destroyForcibly);
     ending.forEach(process -> process.onExit().join());
+  }
+
+  /** Suspends a machine by {@code kill -STOP}, so that its peers get no error. */
+  void suspend(int machine) throws IOException, InterruptedException {
+    long pid = serverOf(Objects.requireNonNull(running.get(machine))).pid();
+    ChildProcess.run(new ProcessBuilder("kill", "-STOP", Long.toString(pid)));
+  }
+
+  private static ProcessHandle serverOf(Process process) {
+    return process.children().findAny().orElse(process.toHandle());
   }
 
   /** Runs {@code wcn server db} with the folder and the clock of a machine; returns its output. */
