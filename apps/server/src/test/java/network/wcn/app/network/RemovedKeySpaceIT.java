@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.running.RunningNetwork;
@@ -55,6 +57,25 @@ class RemovedKeySpaceIT {
     return wcn("network key-space add eu --client client --network %s --dir %s", europe, net);
   }
 
+  private RunningNetwork connect() {
+    NetworkDirectory owner = new NetworkDirectory(net);
+    return RunningNetwork.connect(owner, owner.read(), _ -> {});
+  }
+
+  /** Asks no node, because waiting for a silent one would itself give clients time to leave. */
+  private static void remove(RunningNetwork network, Consumer<Duration> pause) {
+    Output output = new Output();
+    CommandLine _ = new CommandLine(output.command());
+    new KeySpaceRegistration(
+            network::view,
+            edit ->
+                network.submitUntilDone(
+                    observed -> KeySpaceRegistration.callFor(observed.view(), edit)),
+            pause,
+            output)
+        .remove("eu", /* isForced= */ true, Optional::empty);
+  }
+
   @Test
   void aClientThatFollowsASuspendedNodeWritesToTheParentAfterTheRemoval() throws Exception {
     ClientConfig config = ClientConfig.read(net.resolve("client.json"));
@@ -65,11 +86,12 @@ class RemovedKeySpaceIT {
             config.clusterKey(),
             config.namespace(),
             config.namespaceKey());
-    try (WcnClient client = WcnClient.builder().config(throughThird).connect()) {
+    try (RunningNetwork network = connect();
+        WcnClient client = WcnClient.builder().config(throughThird).connect()) {
       assertThat(client.records().getString("cart")).contains("full");
       parent.suspend(3);
 
-      String _ = wcn("network key-space remove eu --force --dir %s", net).done();
+      remove(network, CommandShell::pause);
 
       await().ignoreExceptions().untilAsserted(() -> client.records().set("order", "paid", TTL));
     }
@@ -79,17 +101,9 @@ class RemovedKeySpaceIT {
 
   @Test
   void registeringAgainIsRefusedDuringTheRemovalAndWarnsOfOldRecordsAfterIt() {
-    NetworkDirectory owner = new NetworkDirectory(net);
-    Output output = new Output();
-    CommandLine _ = new CommandLine(output.command());
     StringBuilder refusal = new StringBuilder();
-    try (RunningNetwork network = RunningNetwork.connect(owner, owner.read(), _ -> {})) {
-      new KeySpaceRegistration(
-              network::view,
-              edit -> KeySpaceRegistration.callFor(network.view(), edit).ifPresent(network::submit),
-              _ -> refusal.append(register().err()),
-              output)
-          .remove("eu", /* isForced= */ true, () -> Optional.of(network.plan().clusterKey()));
+    try (RunningNetwork network = connect()) {
+      remove(network, _ -> refusal.append(register().err()));
     }
     assertThat(refusal).contains("eu is being removed");
     assertThat(parent.client("get cart")).isEmpty();
