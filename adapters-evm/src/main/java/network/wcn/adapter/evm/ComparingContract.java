@@ -193,6 +193,11 @@ public final class ComparingContract implements ClusterContract {
   }
 
   @Override
+  public CallReceipt submit(ContractCall call, Runnable precondition) {
+    return anyProvider.submit(call, precondition);
+  }
+
+  @Override
   public void close() {
     connections().forEach(ClusterContract::close);
   }

@@ -157,12 +157,17 @@ public final class EvmClusterContract implements ClusterContract {
 
   @Override
   public CallReceipt submit(ContractCall call) {
+    return submit(call, () -> {});
+  }
+
+  @Override
+  public CallReceipt submit(ContractCall call, Runnable precondition) {
     TransactionSender account =
         sender.orElseThrow(
             () -> new IllegalStateException("this connection has no key to sign " + call));
     Receipt receipt =
         RefusalAbi.translating(
-            () -> account.submit(Optional.of(contract), ContractAbi.encode(call)));
+            () -> account.submit(Optional.of(contract), ContractAbi.encode(call), precondition));
     subscriptions.forEach(EvmSubscription::hint);
     return new CallReceipt(receipt.transaction(), receipt.gasUsed());
   }

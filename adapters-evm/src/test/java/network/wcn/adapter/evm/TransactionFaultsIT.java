@@ -3,6 +3,7 @@ package network.wcn.adapter.evm;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -74,8 +75,33 @@ class TransactionFaultsIT extends EvmFaultFixture {
   void nonceThatAnotherProcessTookIsCountedAndTheCallIsMadeOnce() {
     DevelopmentChain chain = chain();
     OperatorId contract = deploy(chain);
+    EvmClusterContract owner = ownerWithOneStaleNonce(chain, contract);
+
+    owner.submit(update(1));
+
+    assertEquals(BigInteger.TWO, owner.version());
+    assertEquals(1, metrics.count("wcn_chain_nonce_conflicts"));
+    assertEquals(1, metrics.count("wcn_chain_transactions", "outcome", "accepted"));
+  }
+
+  @Test
+  void aPreconditionIsCheckedAgainBeforeACallGetsANewNonce() {
+    DevelopmentChain chain = chain();
+    EvmClusterContract owner = ownerWithOneStaleNonce(chain, deploy(chain));
+    Runnable noConflict =
+        () -> {
+          if (metrics.count("wcn_chain_nonce_conflicts") > 0) {
+            throw new IllegalStateException("outdated");
+          }
+        };
+
+    assertThrows(IllegalStateException.class, () -> owner.submit(update(1), noConflict));
+
+    assertEquals(BigInteger.ONE, owner.version());
+  }
+
+  private EvmClusterContract ownerWithOneStaleNonce(DevelopmentChain chain, OperatorId contract) {
     FaultyProvider forgetful = opened(new FaultyProvider(chain.httpUrl()));
-    EvmClusterContract owner = owner(contract, forgetful.url());
     // The sender asks for the pending nonce and for the mined one.
     AtomicInteger staleAnswers = new AtomicInteger(2);
     forgetful.change(
@@ -85,12 +111,7 @@ class TransactionFaultsIT extends EvmFaultFixture {
                 ? JsonNodeFactory.instance.textNode(
                     Hex.of(TestChain.number(nonce).subtract(BigInteger.ONE)))
                 : nonce);
-
-    owner.submit(update(1));
-
-    assertEquals(BigInteger.TWO, owner.version());
-    assertEquals(1, metrics.count("wcn_chain_nonce_conflicts"));
-    assertEquals(1, metrics.count("wcn_chain_transactions", "outcome", "accepted"));
+    return owner(contract, forgetful.url());
   }
 
   @Test

@@ -62,6 +62,21 @@ public interface ClusterContract extends AutoCloseable {
   CallReceipt submit(ContractCall call);
 
   /**
+   * Makes a call that was derived from a view, unless {@code precondition} throws. An adapter with
+   * nonces runs it after choosing each nonce, so that it sees all of the account's earlier calls.
+   *
+   * @throws CallNotSentException if {@code precondition} cannot read the chain
+   */
+  default CallReceipt submit(ContractCall call, Runnable precondition) {
+    try {
+      precondition.run();
+    } catch (ChainException fault) {
+      throw CallNotSentException.before(fault);
+    }
+    return submit(call);
+  }
+
+  /**
    * Ends subscriptions and connections; other methods throw {@link ChainException} from then on. A
    * second call does nothing.
    */

@@ -136,8 +136,13 @@ public final class TransactionSender {
    *     mined
    */
   public Receipt submit(Optional<OperatorId> to, Bytes data) {
+    return submit(to, data, () -> {});
+  }
+
+  /** Also runs {@code precondition} after choosing each nonce, and sends nothing if it throws. */
+  public Receipt submit(Optional<OperatorId> to, Bytes data, Runnable precondition) {
     try {
-      Receipt receipt = submitUnderLock(to, data);
+      Receipt receipt = submitUnderLock(to, data, precondition);
       accepted.increment();
       return receipt;
     } catch (RevertException e) {
@@ -149,12 +154,12 @@ public final class TransactionSender {
     }
   }
 
-  private Receipt submitUnderLock(Optional<OperatorId> to, Bytes data) {
+  private Receipt submitUnderLock(Optional<OperatorId> to, Bytes data, Runnable precondition) {
     ReentrantLock lock = accountLock();
     lock.lock();
     try {
       for (int i = 0; i < MAX_NONCE_ATTEMPTS; i++) {
-        Optional<Outcome> outcome = prepare(to, data).send(this::fees);
+        Optional<Outcome> outcome = prepare(to, data, precondition).send(this::fees);
         journal.clear();
         if (outcome.isPresent()) {
           return requireSuccess(outcome.get(), call(to, data));
@@ -182,9 +187,10 @@ public final class TransactionSender {
     }
   }
 
-  private PendingTransaction prepare(Optional<OperatorId> to, Bytes data) {
+  private PendingTransaction prepare(Optional<OperatorId> to, Bytes data, Runnable precondition) {
     try {
       NonceChoice.Choice choice = nonces.next(call(to, data));
+      precondition.run();
       var transaction =
           new UnsignedTransaction(
               providers.chainId(), choice.nonce(), gasLimit(gas(to, data)), to, data, fees());

@@ -153,7 +153,8 @@ final class GroupClient implements AutoCloseable {
   }
 
   /** Submits {@code action}, and returns the digest of the command that was applied. */
-  Bytes submit(OperatorId network, AccountSigner signer, Command.Action action) {
+  Bytes submit(
+      OperatorId network, AccountSigner signer, Command.Action action, Runnable precondition) {
     for (int conflicts = 0; conflicts < MAX_NONCE_CONFLICTS; conflicts++) {
       Reply.State state;
       try {
@@ -161,6 +162,7 @@ final class GroupClient implements AutoCloseable {
             read(
                 network,
                 new Request.Read(signer.account(), /* withLedger= */ false, Optional.empty()));
+        precondition.run();
       } catch (ChainException e) {
         throw CallNotSentException.before(e);
       }

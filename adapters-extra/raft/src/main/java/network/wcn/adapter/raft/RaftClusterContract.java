@@ -73,16 +73,22 @@ public final class RaftClusterContract implements ClusterContract {
 
   @Override
   public CallReceipt submit(ContractCall call) {
-    return submit(new Command.Call(call));
+    return submit(call, () -> {});
   }
 
-  private CallReceipt submit(Command.Action action) {
+  @Override
+  public CallReceipt submit(ContractCall call, Runnable precondition) {
+    return submit(new Command.Call(call), precondition);
+  }
+
+  private CallReceipt submit(Command.Action action, Runnable precondition) {
     AccountSigner account =
         signer.orElseThrow(
             () -> new IllegalStateException("this connection has no key to sign " + action));
     submitting.lock();
     try {
-      return new CallReceipt("0x" + group.submit(network, account, action).toHex(), 0);
+      return new CallReceipt(
+          "0x" + group.submit(network, account, action, precondition).toHex(), 0);
     } finally {
       submitting.unlock();
     }
@@ -102,7 +108,7 @@ public final class RaftClusterContract implements ClusterContract {
    * joins when it is started. Throws what {@link #submit(ContractCall)} throws.
    */
   public CallReceipt setVoters(List<PeerId> voters) {
-    return submit(new Command.SetVoters(voters));
+    return submit(new Command.SetVoters(voters), () -> {});
   }
 
   /**

@@ -99,7 +99,6 @@ public final class ChangeOptions extends ContractOptions {
               + " review it and try again");
     }
     sendAll(session, preparations);
-    requireSameSettings(session, change.call());
     send(session, change);
     return true;
   }
@@ -117,30 +116,49 @@ public final class ChangeOptions extends ContractOptions {
   /** Sends calls to which the user has agreed, one after another. */
   public void sendAll(ContractSession session, List<ContractCall> calls) {
     for (ContractCall call : calls) {
-      requireSameSettings(session, call);
-      CallReceipt receipt = send(session.account(), () -> session.contract().submit(call));
-      output().note("Sent transaction " + receipt.transaction() + ".");
+      output().note("Sent transaction " + submit(session, call).transaction() + ".");
     }
   }
 
+  private CallReceipt submit(ContractSession session, ContractCall call) {
+    return send(
+        session.account(),
+        () -> session.contract().submit(call, () -> requireCurrent(session, call)));
+  }
+
   /**
-   * Fails if the settings or keyspaces have changed since the session read them. Settings are
-   * written as a whole, so an update based on an outdated view could drop a placement that is in
-   * use.
+   * Fails if {@code call} would overwrite a change that the session has not seen. Settings and an
+   * operator's data are written as a whole, so an update based on an outdated view could drop a
+   * placement that is in use, or give a revoked client its access back.
    */
-  private static void requireSameSettings(ContractSession session, ContractCall call) {
-    if (!(call instanceof ContractCall.UpdateSettings)) {
-      return;
+  private static void requireCurrent(ContractSession session, ContractCall call) {
+    switch (call) {
+      case ContractCall.UpdateSettings _ ->
+          requireSame(
+              session,
+              "the settings or keyspace",
+              view -> List.of(view.settings(), view.keyspaces()));
+      case ContractCall.UpdateNodeOperatorData(var id, _) ->
+          requireSame(
+              session,
+              "the operator's data",
+              view ->
+                  view.operatorSlots().stream()
+                      .flatMap(Optional::stream)
+                      .filter(entry -> entry.id().equals(id))
+                      .toList());
+      default -> {}
     }
-    ContractView sessionView = session.view();
-    ContractView currentView = session.contract().view();
-    boolean isNewer = currentView.version().compareTo(sessionView.version()) > 0;
-    boolean isUnchanged =
-        currentView.settings().equals(sessionView.settings())
-            && currentView.keyspaces().equals(sessionView.keyspaces());
-    if (isNewer && !isUnchanged) {
+  }
+
+  private static void requireSame(
+      ContractSession session, String name, Function<ContractView, List<?>> part) {
+    ContractView current = session.contract().view();
+    if (current.version().compareTo(session.view().version()) > 0
+        && !part.apply(current).equals(part.apply(session.view()))) {
       throw new CommandException(
-          "settings or keyspace changed while this command ran, so nothing was sent; review them and try again");
+          name
+              + " changed while this command ran, or its provider lagged, so nothing was sent; review the change and try again");
     }
   }
 
@@ -196,7 +214,7 @@ public final class ChangeOptions extends ContractOptions {
 
   private void send(ContractSession session, Change change) {
     OperatorId account = session.account();
-    CallReceipt receipt = send(account, () -> session.contract().submit(change.call()));
+    CallReceipt receipt = submit(session, change.call());
     if (change.call() instanceof ContractCall.AcceptOwnership) {
       output().printText("OK. " + account + " is the new owner");
     }

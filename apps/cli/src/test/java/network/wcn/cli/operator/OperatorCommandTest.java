@@ -143,6 +143,19 @@ class OperatorCommandTest extends WithContract {
   }
 
   @Test
+  void aChangeThatALaggingProviderHidIsNotOverwritten() {
+    ContractView before = network.view();
+    assertDone("operator", "rename", "--name", "fresh", "--yes");
+    network.lagAt(before);
+
+    int status = network.as(2, "operator", "node", "update", "-i", "0", "-a", "10.0.0.9", "--yes");
+
+    assertEquals(ExitStatus.FAILED, status);
+    assertTrue(network.err().contains("its provider lagged"), network.err());
+    assertEquals("fresh", network.readable(2).name());
+  }
+
+  @Test
   void aDryRunChangesNothing() {
     assertDone("operator", "rename", "--name", "fresh", "--dry-run", "--json");
     assertEquals("dry_run", network.json().get("result").asText());

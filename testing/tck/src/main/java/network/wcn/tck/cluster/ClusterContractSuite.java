@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
+import java.util.ConcurrentModificationException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -107,6 +108,25 @@ public abstract class ClusterContractSuite {
     assertEquals(Optional.empty(), reader.signer());
     assertThrows(
         IllegalStateException.class, () -> reader.submit(new ContractCall.SetMaintenance(true)));
+  }
+
+  @Test
+  public void aCallIsMadeOnlyIfItsPreconditionHolds() {
+    ClusterContract contract = contract(deployed(genesis(OPERATOR_COUNT)), 1);
+    var first = contract.version();
+    Runnable isUnchanged =
+        () -> {
+          if (!contract.version().equals(first)) {
+            throw new ConcurrentModificationException();
+          }
+        };
+
+    contract.submit(update(1, 1), isUnchanged);
+    var changed = contract.view();
+
+    assertThrows(
+        ConcurrentModificationException.class, () -> contract.submit(update(1, 2), isUnchanged));
+    assertEquals(changed, contract.view());
   }
 
   @Tag("cluster-view")
