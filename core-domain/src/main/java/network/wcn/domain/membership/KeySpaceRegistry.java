@@ -161,6 +161,12 @@ public record KeySpaceRegistry(List<Entry> entries) {
         entry -> entry.namespace.equals(namespace) && entry.isReadOnly(), CLOSED);
   }
 
+  /** Cancels the registration of {@code namespace}, unless clients may have got an address. */
+  public KeySpaceRegistry withoutUnfinished(Namespace namespace) {
+    return without(
+        entry -> entry.namespace.equals(namespace) && entry.isPending() && !entry.isBeingRemoved());
+  }
+
   /**
    * Begins the removal of the key space {@code name}. Read-only namespaces stay as they are,
    * because the parent may have their records.

@@ -50,6 +50,15 @@ class KeySpaceRegistryTest {
   }
 
   @Test
+  void aRegistrationCanBeCancelledOnlyBeforeClientsGetAnAddress() {
+    KeySpaceRegistry done = pending.withAddress("eu", SHOP, ADDRESS);
+
+    assertEquals(KeySpaceRegistry.EMPTY, pending.withoutReads(SHOP).withoutUnfinished(SHOP));
+    assertEquals(done, done.withoutUnfinished(SHOP));
+    assertEquals(done.withoutAddress("eu"), done.withoutAddress("eu").withoutUnfinished(SHOP));
+  }
+
+  @Test
   void aRemovalDoesNotCloseANamespaceThatMayHaveRecords() {
     assertEquals(pending, pending.withoutAddress("eu"));
   }

@@ -91,8 +91,7 @@ public record KeySpaceRegistration(
       Records records = parent.records();
       Namespace namespace = records.async().namespace();
       requireNoConflict(name, namespace, parentKey, clusterKey);
-      boolean isNew =
-          registry().find(namespace).map(KeySpaceRegistry.Entry::isReadOnly).orElse(true);
+      boolean isNew = mayHoldRecords(registry(), namespace);
 
       grantAccess.run();
       requireUsable(
@@ -107,20 +106,18 @@ public record KeySpaceRegistration(
       if (isNew) {
         // The owner deletes records after this check, so everything else that can fail comes first.
         int _ = awaitNodes(view.get(), parentKey);
-        requireEmpty(records);
+        requireEmpty(records, parentKey);
         stopWrites(name, namespace, parentKey);
-        requireEmpty(records);
+        requireEmpty(records, parentKey);
       }
       if (registry().find(namespace).map(KeySpaceRegistry.Entry::isPending).orElse(true)) {
         int _ = awaitNodesOrWarn(store(old -> old.withoutReads(namespace)), parentKey);
       }
-      Bytes address =
-          new KeySpaceAddress(clusterKey, nodes.stream().map(ClientNode::toString).toList())
-              .seal(parentKey);
-      editor.accept(old -> old.withAddress(name, namespace, address));
-      if (!registry().entries().contains(new KeySpaceRegistry.Entry(name, namespace, address))) {
-        throw changedMeanwhile();
-      }
+      publish(
+          name,
+          namespace,
+          new KeySpaceAddress(clusterKey, nodes.stream().map(ClientNode::toString).toList()),
+          parentKey);
       // A client that connects to a lagging node would not learn the address.
       int _ = awaitNodes(view.get(), parentKey);
     } catch (OperationException e) {
@@ -149,27 +146,68 @@ public record KeySpaceRegistration(
     if (!holder.equals(name)) {
       throw new CommandException("the namespace is already in the key space " + holder);
     }
-    if (next.named(name).stream()
-        .flatMap(entry -> KeySpaceAddress.open(entry.sealedAddress(), parentKey).stream())
-        .anyMatch(known -> !known.clusterKey().equals(clusterKey))) {
+    if (isAnotherNetwork(next, name, clusterKey, parentKey)) {
       throw new CommandException(
           "the key space " + name + " is another network; choose another name");
     }
   }
 
+  private static boolean isAnotherNetwork(
+      KeySpaceRegistry registry, String name, ClusterKey clusterKey, ClusterKey parentKey) {
+    return registry.named(name).stream()
+        .flatMap(entry -> KeySpaceAddress.open(entry.sealedAddress(), parentKey).stream())
+        .anyMatch(known -> !known.clusterKey().equals(clusterKey));
+  }
+
+  /** Stores the address, or cancels the registration if another network has taken the name. */
+  private void publish(
+      String name, Namespace namespace, KeySpaceAddress address, ClusterKey parentKey) {
+    Bytes sealed = address.seal(parentKey);
+    editor.accept(old ->
+        isAnotherNetwork(old, name, address.clusterKey(), parentKey)
+            ? old.withoutUnfinished(namespace)
+            : old.withAddress(name, namespace, sealed));
+    if (!registry().entries().contains(new KeySpaceRegistry.Entry(name, namespace, sealed))) {
+      throw changedMeanwhile();
+    }
+  }
+
   /** If the namespace has records in the parent, cancels its pending registration and fails. */
-  private void requireEmpty(Records records) {
+  private void requireEmpty(Records records, ClusterKey parentKey) {
     Namespace namespace = records.async().namespace();
     Optional<String> problem =
         output.during(
             "Looking for records of the namespace",
             () -> problemWith(new NamespaceContent(records)));
     if (problem.isPresent()) {
+      requireUnregistered(namespace, parentKey);
       editor.accept(
           old -> old.without(entry -> entry.isReadOnly() && entry.namespace().equals(namespace)));
       throw new CommandException(
           problem.get() + "; see docs/deploy/key-spaces.md#existing-records");
     }
+  }
+
+  /**
+   * Clients follow the nodes' view. If that has an address for the namespace, the records that they
+   * find are the key space's, and the owner must not be told to delete them.
+   */
+  private void requireUnregistered(Namespace namespace, ClusterKey parentKey) {
+    ContractView before = view.get();
+    List<KnownView> replies = KnownView.ask(before, KnownView.nodesOf(before, parentKey));
+    ContractView current = view.get();
+    if (replies.stream().anyMatch(known -> known.version().compareTo(current.version()) > 0)) {
+      throw new CommandException(
+          "this command's provider lags behind the nodes; wait or use another one, and repeat the command");
+    }
+    if (!mayHoldRecords(KeySpaceSettings.in(current.settings()), namespace)) {
+      throw changedMeanwhile();
+    }
+  }
+
+  /** Returns whether the parent still serves reads of {@code namespace}. */
+  private static boolean mayHoldRecords(KeySpaceRegistry registry, Namespace namespace) {
+    return registry.refusalOf(namespace, /* isRead= */ true).isEmpty();
   }
 
   private static Optional<String> problemWith(NamespaceContent content) {

@@ -48,8 +48,18 @@ record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
         latest.without(entry -> KeySpaceAddress.open(entry.sealedAddress(), clusterKey).isEmpty());
     return new LaterRegistrations(
         registered.without(known.entries()::contains),
-        known.without(
-            entry -> entry.isPending() || registered.find(entry.namespace()).isPresent()));
+        new KeySpaceRegistry(
+            known.entries().stream()
+                .filter(entry -> !entry.isPending() && registered.find(entry.namespace()).isEmpty())
+                .map(entry -> registered.named(entry.name()).isEmpty() ? entry : renamed(entry))
+                .toList()));
+  }
+
+  /** Lets the owner remove this entry again, and keep the key space that now has its name. */
+  private static KeySpaceRegistry.Entry renamed(KeySpaceRegistry.Entry entry) {
+    // A name has at most 64 characters.
+    String name = "%.56s-removed".formatted(entry.name());
+    return new KeySpaceRegistry.Entry(name, entry.namespace(), entry.sealedAddress());
   }
 
   /** A network that was restored before has another address, and counts its versions anew. */
@@ -77,14 +87,15 @@ record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
    * would otherwise treat the key spaces' atomic keys as separate fields.
    */
   ContractView appliedTo(ContractView view) {
-    if (registry.entries().isEmpty()) {
+    if (registry.entries().isEmpty() && removed.entries().isEmpty()) {
       return view;
     }
     ContractSettings settings =
         ReleaseSettings.appliedTo(
             view.settings(), ReleaseSettings.in(view.settings()).finalizing(FIRST_WITH_KEY_SPACES));
     return view.withSettings(
-        KeySpaceSettings.appliedTo(settings, KeySpaceSettings.in(settings).updatedBy(registry)));
+        KeySpaceSettings.appliedTo(
+            settings, KeySpaceSettings.in(settings).updatedBy(removed).updatedBy(registry)));
   }
 
   List<String> warnings() {

@@ -42,6 +42,8 @@ import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores a backup of format 1, of one machine at 127.0.0.1 with one record. */
 class RestoreCommandTest {
@@ -222,20 +224,22 @@ class RestoreCommandTest {
         .isTrue();
   }
 
-  @Test
-  void aKeySpaceThatWasRemovedAfterTheBackupIsRestoredWithAWarning() throws IOException {
+  @ParameterizedTest
+  @CsvSource({"asia, eu", "eu, eu-removed"})
+  void aKeySpaceThatWasRemovedAfterTheBackupIsRestoredApartFromLaterOnes(
+      String laterName, String restoredName) throws IOException {
     NetworkPlan plan = restored("lost", "--host 127.0.0.1");
     Bytes address =
         new KeySpaceAddress(NetworkPlan.random().clusterKey(), List.of()).seal(plan.clusterKey());
-    KeySpaceRegistry registry =
-        new KeySpaceRegistry(List.of(new KeySpaceRegistry.Entry("eu", Namespace.SHARED, address)));
-    ContractView latest = savedView("lost");
-    ContractView backedUp =
-        latest.withSettings(KeySpaceSettings.appliedTo(latest.settings(), registry));
+    var removed = new KeySpaceRegistry.Entry("eu", Namespace.SHARED, address);
+    var later = new KeySpaceRegistry.Entry(laterName, new Namespace(plan.owner().id(), 1), address);
+    ContractView empty = savedView("lost");
+    new NetworkDirectory(root.resolve("lost"))
+        .saveView(new ViewBackup(plan.address(), viewWith(empty, later)));
     Path file = root.resolve("registered.wcn");
     new BackupWriter(
             Files.newOutputStream(file),
-            new ViewBackup(NetworkPlan.random().address(), backedUp),
+            new ViewBackup(NetworkPlan.random().address(), viewWith(empty, removed)),
             plan.owner().cipher(),
             Instant.EPOCH)
         .finish();
@@ -243,8 +247,15 @@ class RestoreCommandTest {
     Commands.Result result =
         restore(file, root.resolve("lost/owner/owner.key"), "again --host 127.0.0.1");
 
-    assertThat(result.err()).contains("is restored in the key space eu", "remove it again");
-    assertThat(KeySpaceSettings.in(savedView("again").settings())).isEqualTo(registry);
+    assertThat(result.err()).contains("is restored in the key space " + restoredName + ",");
+    assertThat(KeySpaceSettings.in(savedView("again").settings()).entries())
+        .containsExactly(
+            new KeySpaceRegistry.Entry(restoredName, Namespace.SHARED, address), later);
+  }
+
+  private static ContractView viewWith(ContractView view, KeySpaceRegistry.Entry entry) {
+    return view.withSettings(
+        KeySpaceSettings.appliedTo(view.settings(), new KeySpaceRegistry(List.of(entry))));
   }
 
   private ContractView savedView(String name) throws IOException {

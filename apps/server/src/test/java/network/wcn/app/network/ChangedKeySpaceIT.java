@@ -3,19 +3,29 @@ package network.wcn.app.network;
 import static network.wcn.app.network.Commands.wcn;
 import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.cli.admin.KeySpaceRegistration;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.WcnClient;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.wire.encryption.KeySpaceAddress;
+import network.wcn.wire.onchain.KeySpaceSettings;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,10 +34,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Takes a namespace back from a key space, on machines that are real processes. */
+/** Removes a key space and registers it again, on machines that are real processes. */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(600)
-class RemovedKeySpaceIT {
+class ChangedKeySpaceIT {
   private static final Duration TTL = Duration.ofHours(1);
 
   @TempDir private Path net;
@@ -62,18 +72,30 @@ class RemovedKeySpaceIT {
     return RunningNetwork.connect(owner, owner.read(), _ -> {});
   }
 
-  /** Asks no node, because waiting for a silent one would itself give clients time to leave. */
-  private static void remove(RunningNetwork network, Consumer<Duration> pause) {
+  private static void edit(RunningNetwork network, UnaryOperator<KeySpaceRegistry> edit) {
+    network.submitUntilDone(observed -> KeySpaceRegistration.callFor(observed.view(), edit));
+  }
+
+  private static KeySpaceRegistration registration(
+      RunningNetwork network, Supplier<ContractView> view, Consumer<Duration> pause) {
     Output output = new Output();
     CommandLine _ = new CommandLine(output.command());
-    new KeySpaceRegistration(
-            network::view,
-            edit ->
-                network.submitUntilDone(
-                    observed -> KeySpaceRegistration.callFor(observed.view(), edit)),
-            pause,
-            output)
-        .remove("eu", /* isForced= */ true, Optional::empty);
+    return new KeySpaceRegistration(view, edit -> edit(network, edit), pause, output);
+  }
+
+  /** Asks no node, because waiting for a silent one would itself give clients time to leave. */
+  private static void remove(RunningNetwork network, Consumer<Duration> pause) {
+    registration(network, network::view, pause).remove("eu", /* isForced= */ true, Optional::empty);
+  }
+
+  private void add(KeySpaceRegistration registration) {
+    ClientConfig target = ClientConfig.read(europe.resolve("client.json"));
+    registration.add(
+        "eu",
+        ClientConfig.read(net.resolve("client.json")),
+        target.nodes(),
+        target.clusterKey().orElseThrow(),
+        () -> {});
   }
 
   @Test
@@ -110,5 +132,35 @@ class RemovedKeySpaceIT {
 
     assertThat(register().err()).contains("already has records of this namespace");
     assertThat(parent.client("get cart")).isPresent();
+  }
+
+  @Test
+  void aRegistrationGivesWayToAnotherNetworkThatTookItsNameMeanwhile() {
+    try (RunningNetwork network = connect()) {
+      remove(network, _ -> {});
+      Bytes address =
+          new KeySpaceAddress(NetworkPlan.random().clusterKey(), List.of())
+              .seal(network.plan().clusterKey());
+      KeySpaceRegistry other =
+          new KeySpaceRegistry(
+              List.of(new KeySpaceRegistry.Entry("eu", Namespace.SHARED, address)));
+      KeySpaceRegistration overtaken =
+          registration(network, network::view, _ -> edit(network, old -> old.updatedBy(other)));
+
+      assertThatThrownBy(() -> add(overtaken)).hasMessageContaining("somebody else has changed");
+      assertThat(KeySpaceSettings.in(network.view().settings())).isEqualTo(other);
+    }
+  }
+
+  @Test
+  void aLaggingProviderDoesNotMakeTheKeySpacesRecordsLookLikeTheParents() {
+    try (RunningNetwork network = connect()) {
+      remove(network, _ -> {});
+      ContractView unregistered = network.view();
+      String _ = register().done();
+
+      assertThatThrownBy(() -> add(registration(network, () -> unregistered, _ -> {})))
+          .hasMessageContaining("provider lags behind the nodes");
+    }
   }
 }
