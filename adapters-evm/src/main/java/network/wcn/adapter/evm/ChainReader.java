@@ -64,6 +64,12 @@ public final class ChainReader {
     return view;
   }
 
+  /** Returns the view after {@code block}, which a lagging provider cannot answer wrongly. */
+  ContractView viewAt(long block) {
+    return read(
+        0, query(ContractAbi.getView(), OptionalLong.of(block)).map(ContractAbi::decodeView));
+  }
+
   /**
    * Returns the current version.
    *
@@ -111,10 +117,7 @@ public final class ChainReader {
 
   private <T> T readNewest(
       Bytes calldata, Function<Bytes, T> decode, Function<T, BigInteger> versionOf) {
-    Query<T> query =
-        Queries.call(Queries.Call.of(contract, calldata), OptionalLong.empty())
-            .map(this::requireNonEmpty)
-            .map(decode);
+    Query<T> query = query(calldata, OptionalLong.empty()).map(decode);
     NewestVersion newestBefore = newest.get();
     T best = read(0, query);
     if (newestBefore.isAheadOf(versionOf.apply(best))) {
@@ -131,6 +134,10 @@ public final class ChainReader {
       confirmedNanos = System.nanoTime();
     }
     return best;
+  }
+
+  private Query<Bytes> query(Bytes calldata, OptionalLong block) {
+    return Queries.call(Queries.Call.of(contract, calldata), block).map(this::requireNonEmpty);
   }
 
   private <T> T read(int providerOffset, Query<T> query) {

@@ -193,7 +193,7 @@ public final class ComparingContract implements ClusterContract {
   }
 
   @Override
-  public CallReceipt submit(ContractCall call, Runnable precondition) {
+  public CallReceipt submit(ContractCall call, Consumer<ContractView> precondition) {
     return anyProvider.submit(call, precondition);
   }
 

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import network.wcn.adapter.evm.abi.ContractAbi;
 import network.wcn.adapter.evm.abi.RefusalAbi;
 import network.wcn.adapter.evm.provider.EvmSettings;
@@ -157,11 +159,15 @@ public final class EvmClusterContract implements ClusterContract {
 
   @Override
   public CallReceipt submit(ContractCall call) {
-    return submit(call, () -> {});
+    return send(call, Optional.empty());
   }
 
   @Override
-  public CallReceipt submit(ContractCall call, Runnable precondition) {
+  public CallReceipt submit(ContractCall call, Consumer<ContractView> precondition) {
+    return send(call, Optional.of(block -> precondition.accept(reader.viewAt(block))));
+  }
+
+  private CallReceipt send(ContractCall call, Optional<LongConsumer> precondition) {
     TransactionSender account =
         sender.orElseThrow(
             () -> new IllegalStateException("this connection has no key to sign " + call));

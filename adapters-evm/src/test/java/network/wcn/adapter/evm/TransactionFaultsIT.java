@@ -6,20 +6,25 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.math.BigInteger;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import network.wcn.adapter.evm.abi.ContractAbi;
 import network.wcn.adapter.evm.rpc.Hex;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.harness.Extended;
 import network.wcn.tck.chain.DevelopmentChain;
 import network.wcn.tck.cluster.TestAccount;
@@ -88,8 +93,8 @@ class TransactionFaultsIT extends EvmFaultFixture {
   void aPreconditionIsCheckedAgainBeforeACallGetsANewNonce() {
     DevelopmentChain chain = chain();
     EvmClusterContract owner = ownerWithOneStaleNonce(chain, deploy(chain));
-    Runnable noConflict =
-        () -> {
+    Consumer<ContractView> noConflict =
+        _ -> {
           if (metrics.count("wcn_chain_nonce_conflicts") > 0) {
             throw new IllegalStateException("outdated");
           }
@@ -98,6 +103,66 @@ class TransactionFaultsIT extends EvmFaultFixture {
     assertThrows(IllegalStateException.class, () -> owner.submit(update(1), noConflict));
 
     assertEquals(BigInteger.ONE, owner.version());
+  }
+
+  @Test
+  void aPreconditionSeesEarlierCallsAlthoughReadsOfTheLatestBlockLag() {
+    TestChain chain = testChain();
+    OperatorId contract = deploy(chain.process());
+    FaultyProvider balanced = opened(new FaultyProvider(chain.process().httpUrl()));
+    JsonNode earlierBlock = chain.rpc("eth_blockNumber");
+    owner(contract, balanced.url()).submit(update(1));
+    balanced.rewrite(
+        "eth_call",
+        parameters -> {
+          if (parameters.get(1).asText().equals("latest")) {
+            parameters.set(1, earlierBlock);
+          }
+        });
+    EvmClusterContract owner = owner(contract, balanced.url());
+    assertEquals(BigInteger.ONE, owner.view().version());
+
+    owner.submit(update(2), view -> assertEquals(BigInteger.TWO, view.version()));
+  }
+
+  @Test
+  void aCallWithAPreconditionDoesNotQueueBehindATransactionThatCameWhileItWaited()
+      throws Exception {
+    TestChain chain = testChain();
+    OperatorId contract = deploy(chain.process());
+    FaultyProvider watched = opened(new FaultyProvider(chain.process().httpUrl()));
+    EvmClusterContract owner = owner(contract, watched.url());
+    Map<String, String> transaction =
+        Map.of(
+            "from", TestAccount.OWNER.id().toString(),
+            "to", contract.toString(),
+            "data", TestChain.hex(ContractAbi.encode(update(1))));
+    chain.rpc("anvil_impersonateAccount", TestAccount.OWNER.id().toString());
+    chain.rpc("evm_setAutomine", false);
+    chain.rpc("eth_sendTransaction", transaction);
+    AtomicInteger nonceQueries = new AtomicInteger();
+    watched.rewrite(
+        "eth_getTransactionCount",
+        parameters -> {
+          if (parameters.get(1).asText().equals("pending")) {
+            // The second query is the first of the wait, and the fourth begins another attempt.
+            switch (nonceQueries.incrementAndGet()) {
+              case 2 -> {
+                chain.rpc("evm_mine");
+                chain.rpc("eth_sendTransaction", transaction);
+              }
+              case 4 -> {
+                chain.rpc("evm_mine");
+                chain.rpc("evm_setAutomine", true);
+              }
+              default -> {}
+            }
+          }
+        });
+
+    owner.submit(update(2), view -> assertEquals(BigInteger.valueOf(3), view.version()));
+
+    assertEquals(BigInteger.valueOf(4), owner.version());
   }
 
   private EvmClusterContract ownerWithOneStaleNonce(DevelopmentChain chain, OperatorId contract) {

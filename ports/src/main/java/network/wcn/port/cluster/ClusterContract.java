@@ -2,6 +2,7 @@ package network.wcn.port.cluster;
 
 import java.math.BigInteger;
 import java.util.Optional;
+import java.util.function.Consumer;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractEvent;
@@ -63,13 +64,12 @@ public interface ClusterContract extends AutoCloseable {
 
   /**
    * Makes a call that was derived from a view, unless {@code precondition} throws. An adapter with
-   * nonces runs it after choosing each nonce, so that it sees all of the account's earlier calls.
-   *
-   * @throws CallNotSentException if {@code precondition} cannot read the chain
+   * nonces runs it for each nonce that it tries, with a view that has the account's earlier calls.
+   * Otherwise like {@link #submit(ContractCall)}.
    */
-  default CallReceipt submit(ContractCall call, Runnable precondition) {
+  default CallReceipt submit(ContractCall call, Consumer<ContractView> precondition) {
     try {
-      precondition.run();
+      precondition.accept(view());
     } catch (ChainException fault) {
       throw CallNotSentException.before(fault);
     }

@@ -158,6 +158,11 @@ final class NonceChoice {
   }
 
   private BigInteger firstUnminedNonce() {
-    return providers.ask(Queries.nonce(account, OptionalLong.of(newestBlock.getAsLong())));
+    return nextAfter(newestBlock.getAsLong());
+  }
+
+  /** Returns the first nonce that the chain had not used by the end of {@code block}. */
+  BigInteger nextAfter(long block) {
+    return providers.ask(Queries.nonce(account, OptionalLong.of(block)));
   }
 }

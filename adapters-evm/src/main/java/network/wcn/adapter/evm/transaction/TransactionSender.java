@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.LongConsumer;
 import network.wcn.adapter.evm.provider.EvmSettings;
 import network.wcn.adapter.evm.provider.PooledTransaction;
 import network.wcn.adapter.evm.provider.Providers;
@@ -136,11 +137,14 @@ public final class TransactionSender {
    *     mined
    */
   public Receipt submit(Optional<OperatorId> to, Bytes data) {
-    return submit(to, data, () -> {});
+    return submit(to, data, Optional.empty());
   }
 
-  /** Also runs {@code precondition} after choosing each nonce, and sends nothing if it throws. */
-  public Receipt submit(Optional<OperatorId> to, Bytes data, Runnable precondition) {
+  /**
+   * Sends nothing if {@code precondition} throws. For each nonce, that gets the number of a block
+   * which follows or contains all of the account's earlier transactions.
+   */
+  public Receipt submit(Optional<OperatorId> to, Bytes data, Optional<LongConsumer> precondition) {
     try {
       Receipt receipt = submitUnderLock(to, data, precondition);
       accepted.increment();
@@ -154,13 +158,13 @@ public final class TransactionSender {
     }
   }
 
-  private Receipt submitUnderLock(Optional<OperatorId> to, Bytes data, Runnable precondition) {
+  private Receipt submitUnderLock(
+      Optional<OperatorId> to, Bytes data, Optional<LongConsumer> precondition) {
     ReentrantLock lock = accountLock();
     lock.lock();
     try {
       for (int i = 0; i < MAX_NONCE_ATTEMPTS; i++) {
-        Optional<Outcome> outcome = prepare(to, data, precondition).send(this::fees);
-        journal.clear();
+        Optional<Outcome> outcome = prepare(to, data, precondition).flatMap(this::send);
         if (outcome.isPresent()) {
           return requireSuccess(outcome.get(), call(to, data));
         }
@@ -187,15 +191,30 @@ public final class TransactionSender {
     }
   }
 
-  private PendingTransaction prepare(Optional<OperatorId> to, Bytes data, Runnable precondition) {
+  private Optional<Outcome> send(PendingTransaction transaction) {
+    Optional<Outcome> outcome = transaction.send(this::fees);
+    journal.clear();
+    return outcome;
+  }
+
+  /** Returns empty if the precondition could not see a transaction that would come first. */
+  private Optional<PendingTransaction> prepare(
+      Optional<OperatorId> to, Bytes data, Optional<LongConsumer> precondition) {
     try {
       NonceChoice.Choice choice = nonces.next(call(to, data));
-      precondition.run();
+      if (precondition.isPresent()) {
+        long block = newestBlock();
+        if (nonces.nextAfter(block).compareTo(choice.nonce()) < 0) {
+          return Optional.empty();
+        }
+        precondition.get().accept(block);
+      }
       var transaction =
           new UnsignedTransaction(
               providers.chainId(), choice.nonce(), gasLimit(gas(to, data)), to, data, fees());
-      return new PendingTransaction(
-          providers, signer, settings, transaction, choice.replacedFees(), journal, feeBumps);
+      return Optional.of(
+          new PendingTransaction(
+              providers, signer, settings, transaction, choice.replacedFees(), journal, feeBumps));
     } catch (ChainException fault) {
       throw CallNotSentException.before(fault);
     }

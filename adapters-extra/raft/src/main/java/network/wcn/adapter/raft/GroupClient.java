@@ -152,7 +152,11 @@ final class GroupClient implements AutoCloseable {
     return state;
   }
 
-  /** Submits {@code action}, and returns the digest of the command that was applied. */
+  /**
+   * Submits {@code action}, and returns the digest of the command that was applied.
+   *
+   * @param precondition runs after each nonce is read
+   */
   Bytes submit(
       OperatorId network, AccountSigner signer, Command.Action action, Runnable precondition) {
     for (int conflicts = 0; conflicts < MAX_NONCE_CONFLICTS; conflicts++) {

@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -73,12 +74,12 @@ public final class RaftClusterContract implements ClusterContract {
 
   @Override
   public CallReceipt submit(ContractCall call) {
-    return submit(call, () -> {});
+    return submit(new Command.Call(call), () -> {});
   }
 
   @Override
-  public CallReceipt submit(ContractCall call, Runnable precondition) {
-    return submit(new Command.Call(call), precondition);
+  public CallReceipt submit(ContractCall call, Consumer<ContractView> precondition) {
+    return submit(new Command.Call(call), () -> precondition.accept(view()));
   }
 
   private CallReceipt submit(Command.Action action, Runnable precondition) {

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.CallNotSentException;
 import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
+import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ContractRefusedException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -121,9 +123,7 @@ public final class ChangeOptions extends ContractOptions {
   }
 
   private CallReceipt submit(ContractSession session, ContractCall call) {
-    return send(
-        session.account(),
-        () -> session.contract().submit(call, () -> requireCurrent(session, call)));
+    return send(session.account(), () -> submitUnlessOutdated(session, call));
   }
 
   /**
@@ -131,35 +131,41 @@ public final class ChangeOptions extends ContractOptions {
    * operator's data are written as a whole, so an update based on an outdated view could drop a
    * placement that is in use, or give a revoked client its access back.
    */
-  private static void requireCurrent(ContractSession session, ContractCall call) {
-    switch (call) {
+  private static CallReceipt submitUnlessOutdated(ContractSession session, ContractCall call) {
+    ClusterContract contract = session.contract();
+    return switch (call) {
       case ContractCall.UpdateSettings _ ->
-          requireSame(
-              session,
-              "the settings or keyspace",
-              view -> List.of(view.settings(), view.keyspaces()));
+          contract.submit(
+              call,
+              requiringSame(
+                  session.view(),
+                  "the settings or keyspace",
+                  view -> List.of(view.settings(), view.keyspaces())));
       case ContractCall.UpdateNodeOperatorData(var id, _) ->
-          requireSame(
-              session,
-              "the operator's data",
-              view ->
-                  view.operatorSlots().stream()
-                      .flatMap(Optional::stream)
-                      .filter(entry -> entry.id().equals(id))
-                      .toList());
-      default -> {}
-    }
+          contract.submit(
+              call,
+              requiringSame(session.view(), "the operator's data", view -> entryOf(view, id)));
+      default -> contract.submit(call);
+    };
   }
 
-  private static void requireSame(
-      ContractSession session, String name, Function<ContractView, List<?>> part) {
-    ContractView current = session.contract().view();
-    if (current.version().compareTo(session.view().version()) > 0
-        && !part.apply(current).equals(part.apply(session.view()))) {
-      throw new CommandException(
-          name
-              + " changed while this command ran, or its provider lagged, so nothing was sent; review the change and try again");
-    }
+  private static Optional<OperatorEntry> entryOf(ContractView view, OperatorId id) {
+    return view.operatorSlots().stream()
+        .flatMap(Optional::stream)
+        .filter(entry -> entry.id().equals(id))
+        .findFirst();
+  }
+
+  private static Consumer<ContractView> requiringSame(
+      ContractView seen, String name, Function<ContractView, ?> part) {
+    return current -> {
+      if (current.version().compareTo(seen.version()) > 0
+          && !part.apply(current).equals(part.apply(seen))) {
+        throw new CommandException(
+            name
+                + " changed while this command ran, or its provider lagged, so this change was not sent; review it and try again");
+      }
+    };
   }
 
   private static boolean isAlreadyApplied(ContractSession session, ContractCall call) {

@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executors;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.OperatorEntry;
@@ -114,9 +116,9 @@ public abstract class ClusterContractSuite {
   public void aCallIsMadeOnlyIfItsPreconditionHolds() {
     ClusterContract contract = contract(deployed(genesis(OPERATOR_COUNT)), 1);
     var first = contract.version();
-    Runnable isUnchanged =
-        () -> {
-          if (!contract.version().equals(first)) {
+    Consumer<ContractView> isUnchanged =
+        view -> {
+          if (!view.version().equals(first)) {
             throw new ConcurrentModificationException();
           }
         };
