@@ -55,7 +55,7 @@ final class KeySpaceCommand extends CommandGroup {
               .formatted(clientFile, name),
           new JsonObject(),
           /* referencePrompts= */ true)) {
-        registration(contract, session)
+        new KeySpaceRegistration(editor(contract, session))
             .add(name, client, network.clientNodes(), clusterKey, () -> {});
         contract
             .output()
@@ -84,8 +84,7 @@ final class KeySpaceCommand extends CommandGroup {
 
   @Command(name = "list", description = KeySpaceRegistration.LIST)
   void list(@Mixin ContractOptions contract) {
-    contract.run(
-        session -> KeySpaceRegistration.list(session.view().settings(), contract.output()));
+    contract.run(session -> KeySpaceList.print(session.view().settings(), contract.output()));
   }
 
   @Command(name = "remove", description = KeySpaceRegistration.REMOVE)
@@ -98,7 +97,7 @@ final class KeySpaceCommand extends CommandGroup {
           "This removes the key space " + name + ".",
           new JsonObject(),
           /* referencePrompts= */ true)) {
-        registration(contract, session)
+        new KeySpaceRemoval(editor(contract, session))
             .remove(name, isForced, () -> keyToAskNodes(contract, session));
       }
     });
@@ -116,13 +115,12 @@ final class KeySpaceCommand extends CommandGroup {
     return key.filter(_ -> session.mayAskNodes());
   }
 
-  private static KeySpaceRegistration registration(
-      ChangeOptions contract, ContractSession session) {
-    return new KeySpaceRegistration(
+  private static KeySpaceEditor editor(ChangeOptions contract, ContractSession session) {
+    return new KeySpaceEditor(
         () -> session.refreshed().view(),
         edit -> {
           ContractSession current = session.refreshed();
-          KeySpaceRegistration.callFor(current.view(), edit)
+          KeySpaceEditor.callFor(current.view(), edit)
               .ifPresent(call -> {
                 contract.sendAll(current, List.of(call));
                 ContractSession _ = current.awaitNewerView();

@@ -36,14 +36,13 @@ class KeySpaceCommandTest {
   }
 
   private void edit(UnaryOperator<KeySpaceRegistry> edit) {
-    KeySpaceRegistration.callFor(network.view(), edit)
-        .ifPresent(call -> network.submit(OWNER, call));
+    KeySpaceEditor.callFor(network.view(), edit).ifPresent(call -> network.submit(OWNER, call));
   }
 
   private void remove(Optional<ClusterKey> key, Consumer<Duration> pause) {
     Output output = new Output();
     CommandLine _ = new CommandLine(output.command());
-    new KeySpaceRegistration(network::view, this::edit, pause, output)
+    new KeySpaceRemoval(new KeySpaceEditor(network::view, this::edit, pause, output))
         .remove("eu", /* isForced= */ true, () -> key);
   }
 

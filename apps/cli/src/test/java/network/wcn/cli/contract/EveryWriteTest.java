@@ -13,7 +13,7 @@ import network.wcn.app.base.command.ExitStatus;
 import network.wcn.cli.CommandTree;
 import network.wcn.cli.ContractFixture;
 import network.wcn.cli.WithContract;
-import network.wcn.cli.admin.KeySpaceRegistration;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
@@ -135,7 +135,7 @@ class EveryWriteTest extends WithContract {
     Namespace namespace = Namespace.ofKey(SecretKey.random().publicKey());
     network.submit(
         OWNER,
-        KeySpaceRegistration.callFor(network.view(), old -> old.withPending("eu", namespace))
+        KeySpaceEditor.callFor(network.view(), old -> old.withPending("eu", namespace))
             .orElseThrow());
     for (Write write : writes()) {
       String name = write.name();

@@ -14,7 +14,10 @@ import network.wcn.app.network.plan.Client;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceEditor;
+import network.wcn.cli.admin.KeySpaceList;
 import network.wcn.cli.admin.KeySpaceRegistration;
+import network.wcn.cli.admin.KeySpaceRemoval;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.ClientNode;
 import picocli.CommandLine.Command;
@@ -68,7 +71,7 @@ final class KeySpaceCommand extends CommandGroup {
             RunningNetwork.connect(directory, directory.read(), options::warn)) {
       List<ClientNode> nodes =
           keySpace.plan().remainingMachines().stream().map(Machine::clientNode).toList();
-      registration(parent, options)
+      new KeySpaceRegistration(editor(parent, options))
           .add(
               name,
               client,
@@ -104,7 +107,7 @@ final class KeySpaceCommand extends CommandGroup {
   @Command(name = "list", description = KeySpaceRegistration.LIST)
   void list(@Mixin DirectoryOptions options) {
     try (RunningNetwork parent = options.connect()) {
-      KeySpaceRegistration.list(parent.view().settings(), options);
+      KeySpaceList.print(parent.view().settings(), options);
     }
   }
 
@@ -114,17 +117,17 @@ final class KeySpaceCommand extends CommandGroup {
       @Parameters(paramLabel = "NAME", description = KeySpaceRegistration.NAME) String name,
       @Option(names = "--force", description = KeySpaceRegistration.FORCE) boolean isForced) {
     try (RunningNetwork parent = options.connect()) {
-      registration(parent, options)
+      new KeySpaceRemoval(editor(parent, options))
           .remove(name, isForced, () -> Optional.of(parent.plan().clusterKey()));
       options.note("Back up this network now: its earlier backups do not know of the removal.");
     }
   }
 
-  private static KeySpaceRegistration registration(RunningNetwork parent, Output output) {
-    return new KeySpaceRegistration(
+  private static KeySpaceEditor editor(RunningNetwork parent, Output output) {
+    return new KeySpaceEditor(
         parent::view,
         edit -> {
-          parent.submitUntilDone(observed -> KeySpaceRegistration.callFor(observed.view(), edit));
+          parent.submitUntilDone(observed -> KeySpaceEditor.callFor(observed.view(), edit));
           parent.saveViewOrWarn();
         },
         output);

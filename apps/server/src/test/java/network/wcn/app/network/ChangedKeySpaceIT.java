@@ -17,7 +17,9 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.cli.admin.KeySpaceRegistration;
+import network.wcn.cli.admin.KeySpaceRemoval;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
@@ -73,29 +75,31 @@ class ChangedKeySpaceIT {
   }
 
   private static void edit(RunningNetwork network, UnaryOperator<KeySpaceRegistry> edit) {
-    network.submitUntilDone(observed -> KeySpaceRegistration.callFor(observed.view(), edit));
+    network.submitUntilDone(observed -> KeySpaceEditor.callFor(observed.view(), edit));
   }
 
-  private static KeySpaceRegistration registration(
+  private static KeySpaceEditor editor(
       RunningNetwork network, Supplier<ContractView> view, Consumer<Duration> pause) {
     Output output = new Output();
     CommandLine _ = new CommandLine(output.command());
-    return new KeySpaceRegistration(view, edit -> edit(network, edit), pause, output);
+    return new KeySpaceEditor(view, edit -> edit(network, edit), pause, output);
   }
 
   /** Asks no node, because waiting for a silent one would itself give clients time to leave. */
   private static void remove(RunningNetwork network, Consumer<Duration> pause) {
-    registration(network, network::view, pause).remove("eu", /* isForced= */ true, Optional::empty);
+    new KeySpaceRemoval(editor(network, network::view, pause))
+        .remove("eu", /* isForced= */ true, Optional::empty);
   }
 
-  private void add(KeySpaceRegistration registration) {
+  private void add(KeySpaceEditor editor) {
     ClientConfig target = ClientConfig.read(europe.resolve("client.json"));
-    registration.add(
-        "eu",
-        ClientConfig.read(net.resolve("client.json")),
-        target.nodes(),
-        target.clusterKey().orElseThrow(),
-        () -> {});
+    new KeySpaceRegistration(editor)
+        .add(
+            "eu",
+            ClientConfig.read(net.resolve("client.json")),
+            target.nodes(),
+            target.clusterKey().orElseThrow(),
+            () -> {});
   }
 
   @Test
@@ -144,8 +148,8 @@ class ChangedKeySpaceIT {
       KeySpaceRegistry other =
           new KeySpaceRegistry(
               List.of(new KeySpaceRegistry.Entry("eu", Namespace.SHARED, address)));
-      KeySpaceRegistration overtaken =
-          registration(network, network::view, _ -> edit(network, old -> old.updatedBy(other)));
+      KeySpaceEditor overtaken =
+          editor(network, network::view, _ -> edit(network, old -> old.updatedBy(other)));
 
       assertThatThrownBy(() -> add(overtaken)).hasMessageContaining("somebody else has changed");
       assertThat(KeySpaceSettings.in(network.view().settings())).isEqualTo(other);
@@ -159,7 +163,7 @@ class ChangedKeySpaceIT {
       ContractView unregistered = network.view();
       String _ = register().done();
 
-      assertThatThrownBy(() -> add(registration(network, () -> unregistered, _ -> {})))
+      assertThatThrownBy(() -> add(editor(network, () -> unregistered, _ -> {})))
           .hasMessageContaining("provider lags behind the nodes");
     }
   }

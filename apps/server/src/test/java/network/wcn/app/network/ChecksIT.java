@@ -18,7 +18,7 @@ import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.running.RunningNetwork;
-import network.wcn.cli.admin.KeySpaceRegistration;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.client.ClientNode;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -116,7 +116,7 @@ class ChecksIT {
   private void editRegistry(UnaryOperator<KeySpaceRegistry> edit) {
     NetworkDirectory directory = new NetworkDirectory(net);
     try (RunningNetwork network = RunningNetwork.connect(directory, directory.read(), _ -> {})) {
-      network.submitUntilDone(observed -> KeySpaceRegistration.callFor(observed.view(), edit));
+      network.submitUntilDone(observed -> KeySpaceEditor.callFor(observed.view(), edit));
     }
   }
 

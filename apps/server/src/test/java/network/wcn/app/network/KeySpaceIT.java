@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.cli.admin.KeySpaceRegistration;
 import network.wcn.client.ClientConfig;
 import network.wcn.client.Records;
@@ -122,7 +123,7 @@ class KeySpaceIT {
           edit -> {
             ContractView view = parent.view();
             KeySpaceRegistry next = edit.apply(KeySpaceSettings.in(view.settings()));
-            Optional<ContractCall> call = KeySpaceRegistration.callFor(view, edit);
+            Optional<ContractCall> call = KeySpaceEditor.callFor(view, edit);
             if (next.entries().getFirst().isPending()) {
               call.ifPresent(parent::submit);
               chain.set(parent.view());
@@ -130,7 +131,8 @@ class KeySpaceIT {
               chain.set(viewAfter(view, call.orElseThrow()));
             }
           };
-      KeySpaceRegistration registration = new KeySpaceRegistration(chain::get, editor, output);
+      KeySpaceRegistration registration =
+          new KeySpaceRegistration(new KeySpaceEditor(chain::get, editor, output));
 
       assertThatThrownBy(() ->
               registration.add(
@@ -158,7 +160,7 @@ class KeySpaceIT {
     CommandLine _ = new CommandLine(output.command());
     try (RunningNetwork parent = RunningNetwork.connect(owner, owner.read(), _ -> {})) {
       KeySpaceRegistration registration =
-          new KeySpaceRegistration(parent::view, chain::updateAndGet, output);
+          new KeySpaceRegistration(new KeySpaceEditor(parent::view, chain::updateAndGet, output));
 
       assertThatThrownBy(() ->
               registration.add(

@@ -1,0 +1,122 @@
+package network.wcn.cli.admin;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import network.wcn.app.base.command.CommandException;
+import network.wcn.app.base.command.CommandShell;
+import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.base.command.Output;
+import network.wcn.cli.probe.SkippedOperators;
+import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.KeySpaceRegistry;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.wire.onchain.KeySpaceSettings;
+import network.wcn.wire.onchain.OnChainData;
+
+/**
+ * Changes a network's {@link KeySpaceRegistry} step by step, and waits until its nodes follow.
+ *
+ * @param reader reads the network's current view
+ * @param writer stores a change of the registry, which {@code reader} may show only later
+ * @param pause blocks for the time that nodes or clients need to follow a change
+ */
+public record KeySpaceEditor(
+    Supplier<ContractView> reader,
+    Consumer<UnaryOperator<KeySpaceRegistry>> writer,
+    Consumer<Duration> pause,
+    Output output) {
+  private static final int PROPAGATION_ATTEMPTS = 10;
+
+  public KeySpaceEditor(
+      Supplier<ContractView> reader,
+      Consumer<UnaryOperator<KeySpaceRegistry>> writer,
+      Output output) {
+    this(reader, writer, CommandShell::pause, output);
+  }
+
+  ContractView view() {
+    return reader.get();
+  }
+
+  KeySpaceRegistry registry() {
+    return KeySpaceSettings.in(view().settings());
+  }
+
+  void edit(UnaryOperator<KeySpaceRegistry> edit) {
+    writer.accept(edit);
+  }
+
+  void waitUntil(String goal, Duration wait) {
+    output.note("Waiting %d s until %s...".formatted(wait.toSeconds(), goal));
+    pause.accept(wait);
+  }
+
+  /** Stores an idempotent edit that makes entries pending, and returns a view that shows it. */
+  ContractView store(UnaryOperator<KeySpaceRegistry> edit) {
+    edit(edit);
+    ContractView pending = view();
+    if (callFor(pending, edit).isPresent()) {
+      throw new CommandException(
+          "the provider does not show the pending change yet. The namespace's writes stay stopped until you repeat this command");
+    }
+    return pending;
+  }
+
+  int awaitNodesOrWarn(ContractView current, ClusterKey parentKey) {
+    int silentCount = awaitNodes(current, parentKey);
+    if (silentCount > 0) {
+      output.warn(
+          "%d of %d nodes did not reply, and are assumed to be down"
+              .formatted(silentCount, KnownView.nodesOf(current, parentKey).size()));
+    }
+    return silentCount;
+  }
+
+  /**
+   * Waits until the parent's nodes have the current view, and returns how many do not reply. Those
+   * must be too few for a quorum, because only replicas with the view refuse writes.
+   */
+  int awaitNodes(ContractView current, ClusterKey parentKey) {
+    List<NodeEndpoint> nodes = KnownView.nodesOf(current, parentKey);
+    List<NodeEndpoint> silent =
+        output.during(
+            "Asking the nodes", () -> ViewPropagation.await(current, nodes, PROPAGATION_ATTEMPTS));
+    SkippedOperators.requireMinority(
+        current,
+        current.operatorSlots().stream()
+            .flatMap(Optional::stream)
+            .map(new OnChainData(parentKey)::operator)
+            .filter(operator -> operator.nodes().stream().anyMatch(silent::contains))
+            .map(operator -> current.slotOf(operator.id()).orElseThrow())
+            .collect(Collectors.toSet()));
+    return silent.size();
+  }
+
+  static CommandException changedMeanwhile() {
+    return new CommandException(
+        "somebody else has changed the key spaces meanwhile; list them, and repeat this command");
+  }
+
+  /**
+   * Returns the call that applies {@code edit} to the registry of {@code view}, unless it changes
+   * nothing.
+   */
+  public static Optional<ContractCall> callFor(
+      ContractView view, UnaryOperator<KeySpaceRegistry> edit) {
+    ContractSettings old = view.settings();
+    ContractSettings next = KeySpaceSettings.appliedTo(old, edit.apply(KeySpaceSettings.in(old)));
+    return next.equals(old) ? Optional.empty() : Optional.of(new ContractCall.UpdateSettings(next));
+  }
+
+  void reportDone() {
+    KeySpaceList.print(view().settings(), output, new JsonObject().put("result", "done"));
+  }
+}
