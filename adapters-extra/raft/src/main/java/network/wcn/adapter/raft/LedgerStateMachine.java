@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
@@ -58,6 +59,11 @@ final class LedgerStateMachine extends BaseStateMachine {
   private final RatisDirectories directories;
   private volatile boolean hasFailed;
 
+  /** The term of the latest list of members, if that has both the old and the new ones. */
+  private volatile OptionalLong unfinishedChangeTerm = OptionalLong.empty();
+
+  private volatile OptionalLong inheritedChangeTerm = OptionalLong.empty();
+
   LedgerStateMachine(VoterDirectory directory) {
     this.progress = directory.progress();
     this.directories = directory.ratisDirectories();
@@ -98,6 +104,11 @@ final class LedgerStateMachine extends BaseStateMachine {
    */
   boolean hasFailed() {
     return hasFailed;
+  }
+
+  /** Returns whether the leader of {@code term} was elected during a change of the members. */
+  boolean hasInheritedChange(long term) {
+    return inheritedChangeTerm.equals(OptionalLong.of(term));
   }
 
   @Override
@@ -153,6 +164,11 @@ final class LedgerStateMachine extends BaseStateMachine {
 
   @Override
   public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto members) {
+    if (unfinishedChangeTerm.orElse(term) != term) {
+      inheritedChangeTerm = OptionalLong.of(term);
+    }
+    unfinishedChangeTerm =
+        members.getOldPeersCount() > 0 ? OptionalLong.of(term) : OptionalLong.empty();
     // Ratis has just renamed its list of members into place.
     if (syncLog()) {
       recordProgress(reached -> reached.atLeast(term, index).withMembersAt(index));

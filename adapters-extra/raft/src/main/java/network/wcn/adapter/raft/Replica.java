@@ -233,15 +233,17 @@ final class Replica implements AutoCloseable {
   }
 
   /**
-   * Transfers the leadership to the follower that replied most recently, without waiting for the
+   * Transfers the leadership to the member that replied most recently, without waiting for the
    * result. A plain step-down is only the fallback, because a former leader tends to win the next
    * election.
    */
   void stepDown() {
     Optional<RaftPeerId> successor =
         followers().stream()
-            .min(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
-            .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));
+            .sorted(Comparator.comparingLong(ServerRpcProto::getLastRpcElapsedTimeMs))
+            .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+            .filter(id -> division.getRaftConf().getPeer(id) != null)
+            .findFirst();
     Future<?> _ =
         transferLeadership(successor)
             .thenCompose(isDone ->
@@ -267,6 +269,15 @@ final class Replica implements AutoCloseable {
       log.warn("This voter could not transfer its leadership", e);
       return CompletableFuture.completedFuture(false);
     }
+  }
+
+  /**
+   * Returns whether this leader has to make way for a new term. Ratis 3.3 lets a leader that was
+   * elected during a change of the members keep replicating to the removed ones, and then refuses
+   * to add them again.
+   */
+  boolean needsNewTerm() {
+    return stateMachine.hasInheritedChange(term());
   }
 
   /** Returns whether this voter was just elected leader, and accepts no commands yet. */

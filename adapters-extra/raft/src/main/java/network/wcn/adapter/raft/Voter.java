@@ -266,7 +266,11 @@ public final class Voter implements AutoCloseable {
     membersReportedByPeers = List.of();
     participation.finishBootstrap(running);
     if (running.isLeader()) {
-      participation.removeUnlistedMembers(running);
+      if (running.needsNewTerm()) {
+        running.stepDown();
+      } else {
+        participation.removeUnlistedMembers(running);
+      }
     }
   }
 

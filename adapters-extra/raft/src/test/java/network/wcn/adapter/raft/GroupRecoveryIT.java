@@ -174,6 +174,26 @@ class GroupRecoveryIT {
   }
 
   @Test
+  void aVoterRejoinsAlthoughItsRemovalWasInterruptedByAnElection() throws IOException {
+    int leader = voters.leader();
+    int lost = (leader + 1) % 3;
+    int absent = (leader + 2) % 3;
+    VoterConfig config = voters.config(lost);
+    Membership membership =
+        new Membership(config, new RatisSetup(config, PeerTls.keyManager(config.key()), _ -> true));
+    voters.stop(absent);
+    // The remaining two have no majority, so the leader steps down in the middle of the change.
+    assertThrows(IOException.class, () -> membership.ensureRemoved(voters.status(leader)));
+    voters.stop(lost);
+    FileTree.remove(voters.directory(lost));
+
+    voters.start(absent, lost);
+
+    voters.awaitHealthy(leader, absent, lost);
+    assertEquals(voters.change(1), voters.viewOf(lost));
+  }
+
+  @Test
   void aLeaderWhoseDiskHangsLetsAnotherLead() {
     int leader = voters.leader();
 
