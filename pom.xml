@@ -6,7 +6,7 @@
 
   <groupId>network.wcn</groupId>
   <artifactId>wcn-parent</artifactId>
-  <version>0.8.0</version>
+  <version>0.9.0</version>
   <packaging>pom</packaging>
   <name>wcn-java</name>
   <description>A WalletConnect Network node in Java.</description>

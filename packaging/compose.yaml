@@ -9,7 +9,7 @@ x-server: &server
 
 x-node: &node
   <<: *server
-  image: wcn-node:0.8.0
+  image: wcn-node:0.9.0
   depends_on: [database]
 
 x-node-environment: &node-environment
@@ -28,7 +28,7 @@ services:
   # Only the nodes reach it: none of its ports is published.
   database:
     <<: *server
-    image: wcn-db:0.8.0
+    image: wcn-db:0.9.0
     networks:
       operator:
         ipv4_address: 172.30.30.2

@@ -18,7 +18,7 @@
       <dependency>
         <groupId>network.wcn</groupId>
         <artifactId>wcn-bom</artifactId>
-        <version>0.8.0</version>
+        <version>0.9.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

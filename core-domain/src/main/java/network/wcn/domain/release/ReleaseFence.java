@@ -15,7 +15,7 @@ import network.wcn.domain.keyspace.Keyspace;
  */
 public record ReleaseFence(Optional<Release> finalized) {
   /** The release of this code, without the patch number. */
-  public static final Release OWN = new Release(0, 8, 0);
+  public static final Release OWN = new Release(0, 9, 0);
 
   /** The last release that neither announces itself when it connects, nor reads marks. */
   public static final Release LAST_UNANNOUNCED = new Release(0, 7, 0);

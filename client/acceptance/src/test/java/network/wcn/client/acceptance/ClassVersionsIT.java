@@ -21,7 +21,7 @@ class ClassVersionsIT {
 
   @Test
   void noClassOfTheClientNeedsMoreThanJava21() throws IOException {
-    Path jar = Examples.REPOSITORY.resolve("network/wcn/wcn-client/0.8.0/wcn-client-0.8.0.jar");
+    Path jar = Examples.REPOSITORY.resolve("network/wcn/wcn-client/0.9.0/wcn-client-0.9.0.jar");
     NavigableMap<Integer, String> exampleByVersion = new TreeMap<>();
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : Collections.list(zip.entries())) {

@@ -88,7 +88,7 @@ class InstalledAdaptersIT {
   void theBomManagesOnlyOurArtifacts() throws IOException {
     String bom =
         Files.readString(
-            Examples.REPOSITORY.resolve("network/wcn/wcn-bom/0.8.0/wcn-bom-0.8.0.pom"));
+            Examples.REPOSITORY.resolve("network/wcn/wcn-bom/0.9.0/wcn-bom-0.9.0.pom"));
 
     assertThat(bom)
         .contains("wcn-client")

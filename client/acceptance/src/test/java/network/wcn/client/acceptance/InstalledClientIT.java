@@ -85,7 +85,7 @@ class InstalledClientIT {
   private static List<String> entries(String classifier) throws IOException {
     Path jar =
         Examples.REPOSITORY.resolve(
-            "network/wcn/wcn-client/0.8.0/wcn-client-0.8.0" + classifier + ".jar");
+            "network/wcn/wcn-client/0.9.0/wcn-client-0.9.0" + classifier + ".jar");
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream().map(ZipEntry::getName).toList();
     }
