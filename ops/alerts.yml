@@ -219,8 +219,7 @@ groups:
         annotations:
           summary: The operator's account cannot pay for transactions much longer. Send it some ether.
       - alert: WcnReplicasNotCompared
-        # Some shards may wait long: those that only nodes of the reference hold beside us, and those whose turn fell into an
-        # outage. So this fires only if a node that has compared shards goes on with none.
+        # Beside the reference, a node may have nobody to compare with. So this fires only if a node has stopped comparing.
         expr: >
           wcn_node_oldest_comparison_seconds > 20 * 3600 and wcn_node_compared_shards > 0
           and increase(wcn_node_compared_shards[20h]) == 0

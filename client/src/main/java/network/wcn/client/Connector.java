@@ -205,9 +205,9 @@ final class Connector implements AutoCloseable {
     NodeSelection.Selected selected = selection.select(view);
     if (firstSelection.isDone() || selected.problem().isEmpty()) {
       NetworkReleases releases = ReleaseSettings.in(view.settings());
-      if (releases.hasHeaderTtls()) {
+      if (releases.isNative()) {
         // Samples of the time report this too, but an idle client takes none.
-        time.onHeaderTtls();
+        time.onNativeMode();
       }
       fence.follow(releases, selected.targets().stream().map(ClientNode::peer).toList());
       install(selected.targets());

@@ -21,6 +21,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.admission.ModeSwitch;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
@@ -159,8 +160,8 @@ public final class InMemoryNetwork {
   }
 
   /**
-   * Sets whether the network has finalized release 0.7.0, which is the default. Clients read this
-   * when they connect; see {@link Records#hasAtomicKeys}.
+   * Sets whether the network is in native mode, which is the default. Clients read this when they
+   * connect; see {@link Records#hasAtomicKeys}.
    */
   public void setAtomicKeys(boolean available) {
     hasAtomicKeys = available;
@@ -247,6 +248,10 @@ public final class InMemoryNetwork {
     if (operation instanceof Operation.OfKey && !hasAtomicKeys) {
       return StorageResponse.of(Refusal.Kind.NO_ATOMIC_KEYS.refusal());
     }
+    if (hasAtomicKeys) {
+      ModeSwitch.mapOfNoteRead(operation)
+          .ifPresent(map -> store.convert(map, now().toEpochMilli()));
+    }
     return isAvailable
         ? store.apply(operation, maxTtl, now().toEpochMilli())
         : StorageResponse.of(Refusal.network("the in-memory network was made unavailable"));
@@ -293,9 +298,7 @@ public final class InMemoryNetwork {
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
       if (method.equals(StorageMethod.GET_TIME)) {
         // Clients have the network's own clock, so there is nothing to correct.
-        outcome.answered(
-            TimeCodec.encode(
-                OptionalLong.empty(), maxTtl, hasAtomicKeys, /* hasHeaderTtls= */ true));
+        outcome.answered(TimeCodec.encode(OptionalLong.empty(), maxTtl, hasAtomicKeys));
         return;
       }
       serve(StorageCodec.decodeRequest(method, request).operation(), outcome);

@@ -13,12 +13,14 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
@@ -42,6 +44,8 @@ import network.wcn.domain.replication.paxos.MapPurge;
 import network.wcn.domain.replication.reads.ExactExpiry;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.upgrade.MapConversion;
+import network.wcn.domain.upgrade.TtlNotes;
 
 /** Answers operations from records in memory, by the rules that nodes and databases follow. */
 final class InMemoryStore {
@@ -135,9 +139,26 @@ final class InMemoryStore {
     return run(
         KeyDecision.selectionFor(update),
         viewUnixMillis,
-        (log, view) ->
-            new KeyDecision(
-                update, log, view, viewUnixMillis, nowUnixMillis, /* hasHeaderTtls= */ true));
+        (log, view) -> new KeyDecision(update, log, view, viewUnixMillis, nowUnixMillis));
+  }
+
+  /** Moves the TTL of a note into the header of its map, as nodes do in native mode. */
+  synchronized void convert(MapKey map, long nowUnixMillis) {
+    Optional<LiveRecord> note =
+        reader
+            .read(MapTtl.noteOf(map))
+            .flatMap(stored -> LiveRecord.of(stored, nowUnixMillis / 1_000));
+    var marks =
+        (StorageResponse.Succeeded)
+            reads.answerAt(TtlNotes.scanOf(map), Optional.empty(), nowUnixMillis);
+    TtlNotes notes = TtlNotes.of(map, note, ((Answer.Page) marks.answer()).page());
+    if (note.isPresent() || !notes.inexactFields().isEmpty()) {
+      var unused =
+          run(
+              notes.selection(),
+              nowUnixMillis,
+              (log, view) -> new MapConversion(notes, log, view, nowUnixMillis));
+    }
   }
 
   /** Runs before a map is used, so that no other code meets a field that its header hides. */

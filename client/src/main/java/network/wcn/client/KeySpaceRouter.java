@@ -87,15 +87,7 @@ final class KeySpaceRouter implements AutoCloseable {
         routed(parent, namespaceKey, OperationRunner::beginNearest),
         parent.maxInFlight(),
         parent.updates(),
-        parent.takesBatches(),
-        this::hasHeaderTtls);
-  }
-
-  private Optional<CompletableFuture<Boolean>> hasHeaderTtls(Namespace namespace) {
-    Route route = routes.get(namespace);
-    return route == null || isClosed
-        ? Optional.empty()
-        : Optional.of(clientOf(route).thenApply(WcnClient::hasHeaderTtls));
+        parent.takesBatches());
   }
 
   private Function<Operation, CompletableFuture<Answer>> routed(

@@ -148,8 +148,8 @@ public final class Records {
   }
 
   /**
-   * Returns whether {@link #key} is supported: the network has finalized release 0.7.0, and this is
-   * not a verified namespace. A client learns of the finalization within about a minute.
+   * Returns whether {@link #key} is supported: the network is in native mode, and this is not a
+   * verified namespace. A client learns of the mode within about a minute.
    */
   public boolean hasAtomicKeys() {
     return operations.hasAtomicKeys();

@@ -285,10 +285,6 @@ public final class WcnClient implements AutoCloseable {
     return dispatcher;
   }
 
-  boolean hasHeaderTtls() {
-    return time.hasHeaderTtls();
-  }
-
   /**
    * Waits until every node has either accepted {@linkplain WcnClientBuilder#directCalls direct
    * calls} for the namespaces that were opened so far, or is unavailable. Calling this is optional:

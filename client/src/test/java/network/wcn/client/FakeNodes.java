@@ -8,7 +8,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import network.wcn.domain.Bytes;
@@ -80,8 +79,6 @@ public final class FakeNodes implements RpcTransport {
   /** Nodes that have a view of their own, and report its finalized release with their time. */
   final Map<InetSocketAddress, ContractView> ownViews = new ConcurrentHashMap<>();
 
-  final List<Operation.UpdateKey> updates = new CopyOnWriteArrayList<>();
-
   private final InMemoryStore store = new InMemoryStore();
   private final BlockingQueue<Bytes> events = new LinkedBlockingQueue<>();
   private volatile @Nullable ContractView view;
@@ -120,9 +117,6 @@ public final class FakeNodes implements RpcTransport {
   private Bytes answer(LinkTarget target, RpcMethod method, Bytes request) {
     if (target.api() != Api.CLUSTER) {
       Operation operation = StorageCodec.decodeRequest(method, request).operation();
-      if (operation instanceof Operation.UpdateKey update) {
-        updates.add(update);
-      }
       Refusal refusal = ofCompareAndSet;
       return StorageCodec.encodeResponse(
           refusal != null && operation instanceof Operation.CompareAndSet
@@ -185,8 +179,7 @@ public final class FakeNodes implements RpcTransport {
             TimeCodec.encode(
                 OptionalLong.of(clock.unixMicros() + aheadMicros),
                 TimeToLive.MAX,
-                releases.hasAtomicKeys(),
-                releases.hasHeaderTtls()));
+                releases.isNative()));
       } else {
         outcome.failed(new LinkException(LinkException.Kind.STREAM_FINISHED, "unknown method"));
       }

@@ -171,7 +171,7 @@ class KeyHandleTest {
   }
 
   @Test
-  void aReadFindsALegacyTtlThatAnUpdateMovesToTheHeaderMeanwhile() {
+  void aReadFindsTheTtlOfANoteThatAnotherClientMovesToTheHeaderMeanwhile() {
     records.hset("k", "a", "1", DAY);
     records.set(MapTtl.NOTE_PREFIX.concat(Bytes.utf8("k")), Bytes.empty(), DAY);
     AtomicInteger runs = new AtomicInteger();

@@ -30,7 +30,6 @@ import network.wcn.domain.auth.RequestSummary;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractSettings;
@@ -54,7 +53,6 @@ import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.usage.StorageTally;
 import network.wcn.harness.Seeds;
 import network.wcn.wire.encryption.EncryptionMode;
@@ -80,7 +78,6 @@ import network.wcn.wire.storage.GcStateCodec;
 import network.wcn.wire.storage.InstanceCodec;
 import network.wcn.wire.storage.RepairCodec;
 import network.wcn.wire.storage.ShardChangeCodec;
-import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
 import network.wcn.wire.storage.TimeCodec;
 import network.wcn.wire.storage.UsageCodec;
@@ -324,7 +321,7 @@ class FuzzTest {
   }
 
   private void atomicKeys() {
-    List<JsonNode> calls = Vectors.read("atomic-keys.json").findParents("request");
+    List<JsonNode> calls = Vectors.read("header-ttls.json").findParents("request");
     for (RpcMethod method : List.of(StorageMethod.GET_EXP, StorageMethod.HGET)) {
       Function<String, List<Bytes>> samples =
           part ->
@@ -390,15 +387,9 @@ class FuzzTest {
         again(TimeCodec::decodeMaxTtl, max -> TimeCodec.encode(OptionalLong.empty(), max)),
         List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.UNLIMITED)));
     add(
-        "TimeCodec.decodeHasHeaderTtls",
+        "TimeCodec.decodeIsNative",
         again(
-            TimeCodec::decodeHasHeaderTtls,
-            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)),
-        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
-    add(
-        "TimeCodec.decodeHasAtomicKeys",
-        again(
-            TimeCodec::decodeHasAtomicKeys,
+            TimeCodec::decodeIsNative,
             has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has)),
         List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true)));
     add(
@@ -474,19 +465,6 @@ class FuzzTest {
         messages("write_data.response"));
     RecordKey field =
         new RecordKey.Field(new Namespace(OperatorId.ZERO, 0), Bytes.utf8("map"), Bytes.utf8("f"));
-    add(
-        "ShardPageCodec.decodeRequest",
-        again(ShardPageCodec::decodeRequest, ShardPageCodec::encodeRequest),
-        List.of(
-            ShardPageCodec.encodeRequest(
-                new ShardPage.Request(
-                    new ShardId(7), Optional.of(field), 1_000, true, 1_800_000_000L))));
-    add(
-        "ShardPageCodec.decodePage",
-        again(ShardPageCodec::decodePage, ShardPageCodec::encodePage),
-        List.of(
-            ShardPageCodec.encodePage(
-                new ShardPage(5, List.of(new ShardPage.Entry(field, 7)), Optional.of(field)))));
     add(
         "ShardChangeCodec.decode",
         ShardChangeCodec::decode,

@@ -174,7 +174,7 @@ final class ClientConnection extends Deadlines.Entry implements QuicConnection.L
     }
     switch (status) {
       case ConnectionStatus.Accepted unused -> {
-        peerRelease = suffix.release();
+        peerRelease = suffix.senderRelease();
         fenceRefusal().ifPresentOrElse(this::refusePeer, () -> onAccepted(suffix.sharesStream()));
       }
       case ConnectionStatus.UnsupportedProtocol unused ->

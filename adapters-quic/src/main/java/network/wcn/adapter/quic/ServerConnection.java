@@ -225,7 +225,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     }
     service = requestedService;
     HandshakeSuffix suffix = HandshakeSuffix.decode(service.api(), following);
-    peerRelease = suffix.release();
+    peerRelease = suffix.senderRelease();
     switch (admit()) {
       case Admission.Accepted accepted -> {
         if (server.admitIdentified(address, accepted.peerClass())) {
@@ -273,7 +273,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
         server.transport.metrics.inboundCalls(
             server.settings.name(), addressLabel(), service.api());
     usage = server.newUsage(acceptedClass, deadlines(), this::onPeerNotReading);
-    // A peer that has announced no release does not expect ours.
+    // The reference expects nothing after the status.
     HandshakeSuffix answer =
         new HandshakeSuffix(sharesStreams, peerRelease.map(unused -> ReleaseFence.OWN));
     send(preamble, new ConnectionStatus.Accepted(), answer.encode(service.api()));

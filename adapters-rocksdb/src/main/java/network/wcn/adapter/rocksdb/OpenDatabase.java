@@ -43,7 +43,7 @@ record OpenDatabase(
           RetentionClock gcClock = RetentionClock.load(locked.root(), clock);
           LogFiles.check(locked.data(), settings.walRecovery());
           OpenDatabase open = open(locked, settings, gcClock, metrics);
-          if (locked.isFresh()) {
+          if (open.whyReadOnly().isEmpty()) {
             locked.confirm();
           }
           gcClock.save();

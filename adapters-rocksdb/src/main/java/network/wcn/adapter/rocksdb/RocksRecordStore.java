@@ -30,7 +30,6 @@ import network.wcn.port.storage.engine.OpenGate;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.stored.RowCodec;
 import network.wcn.wire.stored.RowKey;
 import network.wcn.wire.stored.RowTable;
 import org.rocksdb.LiveFileMetaData;
@@ -68,7 +67,6 @@ public final class RocksRecordStore implements CopyableStore {
   private final ReentrantLock compactionLock = new ReentrantLock();
   private final AtomicLong backgroundErrors = new AtomicLong();
   private final AtomicBoolean isReadOnlyReported = new AtomicBoolean();
-  private volatile boolean isFormatRaised;
 
   private RocksRecordStore(OpenDatabase open) {
     this.open = open;
@@ -246,7 +244,6 @@ public final class RocksRecordStore implements CopyableStore {
     return writing(
         "writing a batch",
         batch -> {
-          raiseFormatFor(merges);
           return merger.merge(merges, batch);
         });
   }
@@ -425,18 +422,5 @@ public final class RocksRecordStore implements CopyableStore {
     merger.close();
     open.close();
     OpenStores.remove(this);
-  }
-
-  /**
-   * Upgrades the directory's format only when a row needs the new one. Until then, release 0.5.0
-   * can still open a directory that it created.
-   */
-  private void raiseFormatFor(List<Merge> merges) {
-    if (!isFormatRaised
-        && !open.directory().isFresh()
-        && merges.stream().map(Merge::incoming).anyMatch(RowCodec::needsFormatTwo)) {
-      open.directory().confirm();
-      isFormatRaised = true;
-    }
   }
 }

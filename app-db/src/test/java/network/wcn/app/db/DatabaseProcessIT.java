@@ -232,7 +232,7 @@ class DatabaseProcessIT {
             Optional.empty(),
             RepairProgress.NONE,
             Optional.of(new ServerReleases(finalized, Optional.of(finalized))),
-            Optional.empty());
+            new RepairRequest.MissedUpdate(ShardSet.EMPTY, 0));
     link.call(
         StorageMethod.REPAIR_DATABASE,
         RepairCodec.encodeRequest(checkIn),

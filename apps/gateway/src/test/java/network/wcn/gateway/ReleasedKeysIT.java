@@ -2,6 +2,7 @@ package network.wcn.gateway;
 
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toMap;
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -23,6 +24,7 @@ import network.wcn.app.db.backup.DatabaseBackupReader;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import network.wcn.harness.Extended;
@@ -62,16 +64,16 @@ class ReleasedKeysIT {
   /** The TTLs of one hour have ended, so that a lost range write shows. */
   @BeforeParameterizedClassInvocation
   static void start(String engine, @TempDir Path directory) throws IOException {
-    network = open(engine, directory, Duration.ofHours(2), "0.7.0");
+    network = open(engine, directory, Duration.ofHours(2));
   }
 
-  private static ClockedNetwork open(String engine, Path directory, Duration age, String finalized)
+  private static ClockedNetwork open(String engine, Path directory, Duration age)
       throws IOException {
     unpack(FIXTURES.resolve(engine + ".zip"), directory);
     BackupManifest _ =
         new DatabaseBackupReader(List.of())
             .extract(directory.resolve("db2.dump"), directory.resolve("db2"));
-    return serve(engine, directory, age, finalized);
+    return serve(engine, directory, age, "0.7.0");
   }
 
   /** Starts a network whose clock begins {@code age} after that of the fixtures. */
@@ -134,7 +136,7 @@ class ReleasedKeysIT {
   @Test
   void aChosenUpdateIsCompletedAndAnUndecidedOneIsWholeOrAbsent(@TempDir Path directory)
       throws IOException {
-    try (ClockedNetwork soon = open(engine, directory, Duration.ofMinutes(5), "0.7.0")) {
+    try (ClockedNetwork soon = open(engine, directory, Duration.ofMinutes(5))) {
       assertThat(soon.redis.call("HMGET half-committed-update a b"))
           .isEqualTo("*[$partial $partial]");
       assertThat(soon.redis.call("HMGET uncommitted-update a b"))
@@ -236,7 +238,7 @@ class ReleasedKeysIT {
   }
 
   @Test
-  void aRenewalAfterFinalizingMovesTheTtlIntoTheHeader(@TempDir Path directory) throws IOException {
+  void aRenewalReplacesTheCopiesOfTheOldTtl(@TempDir Path directory) throws IOException {
     long renewed = IN_TEN_DAYS + 7_500;
     Map<String, Integer> sizes =
         Map.of(
@@ -258,7 +260,7 @@ class ReleasedKeysIT {
             1,
             "pending-set",
             LARGE);
-    try (ClockedNetwork upgraded = open(engine, directory, Duration.ofHours(2), "0.8.0")) {
+    try (ClockedNetwork upgraded = open(engine, directory, Duration.ofHours(2))) {
       sizes.forEach((key, size) -> {
         assertThat(upgraded.redis.call("PEXPIREAT " + key + " " + renewed)).isEqualTo(":1");
 
@@ -271,6 +273,17 @@ class ReleasedKeysIT {
       });
       assertThat(upgraded.redis.call("HPEXPIRETIME pending-ttl FIELDS 2 f0 f1"))
           .isEqualTo("*[:%d :-1]", IN_FIVE_DAYS);
+    }
+  }
+
+  @Test
+  void notesAreConvertedWithoutAnyRequestForTheirMaps(@TempDir Path directory) throws IOException {
+    try (ClockedNetwork upgraded = open(engine, directory, Duration.ofHours(2))) {
+      Bytes note = MapTtl.NOTE_PREFIX.concat(Bytes.utf8("noted"));
+
+      await().until(() -> upgraded.records.keys(note).noneMatch(key -> !key.isMap()));
+
+      assertThat(upgraded.redis.call("PEXPIRETIME noted")).isEqualTo(":" + IN_TEN_DAYS);
     }
   }
 }

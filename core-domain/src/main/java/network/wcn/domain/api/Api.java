@@ -1,7 +1,9 @@
 package network.wcn.domain.api;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The APIs that nodes and databases offer. The side that opens a connection names the API to use.
@@ -31,10 +33,13 @@ public enum Api {
 
   private final String wireName;
   private final List<RpcMethod> methods;
+  private final Map<Integer, RpcMethod> methodsById;
 
   Api(String wireName, List<RpcMethod> methods) {
     this.wireName = wireName;
     this.methods = methods;
+    this.methodsById =
+        methods.stream().collect(Collectors.toUnmodifiableMap(RpcMethod::id, method -> method));
   }
 
   /** Returns the name that a new connection sends first: at most 16 ASCII characters. */
@@ -44,9 +49,10 @@ public enum Api {
 
   /** Returns the method with the given ID, if this API has one. */
   public Optional<RpcMethod> method(int id) {
-    return id >= 0 && id < methods.size() ? Optional.of(methods.get(id)) : Optional.empty();
+    return Optional.ofNullable(methodsById.get(id));
   }
 
+  /** Returns the methods in the order of their IDs, which may have gaps. */
   public List<RpcMethod> methods() {
     return methods;
   }

@@ -14,8 +14,5 @@ public final class ClusterMethod {
   /** The feature of a node that can serve from a keyspace with a placement. */
   public static final String PLACEMENT_FEATURE = "placement";
 
-  /** The feature of a node whose database keeps records for more than 30 days. */
-  public static final String LONG_LIFETIMES_FEATURE = "long-lifetimes";
-
   private ClusterMethod() {}
 }

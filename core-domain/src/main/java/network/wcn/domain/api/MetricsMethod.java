@@ -7,7 +7,7 @@ package network.wcn.domain.api;
 public final class MetricsMethod {
   public static final RpcMethod GET_METRICS = RpcMethod.unary(0, "GetMetrics");
 
-  /** Our extension since 0.6.0; other servers end the call without an answer. */
+  /** Our extension; the reference ends the call without an answer. */
   public static final RpcMethod GET_USAGE = RpcMethod.unary(1, "GetUsage");
 
   private MetricsMethod() {}

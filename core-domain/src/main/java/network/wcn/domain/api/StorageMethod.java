@@ -32,9 +32,6 @@ public final class StorageMethod {
   /** Returns the node's time, by which a client corrects its own. */
   public static final RpcMethod GET_TIME = RpcMethod.unary(15, "GetTime");
 
-  /** Returns hashes of a shard's records, so that replicas can find differences. */
-  public static final RpcMethod COMPARE = RpcMethod.stream(14, "Compare");
-
   /** Drops all records of some shards from a database. */
   public static final RpcMethod FORGET = RpcMethod.stream(15, "Forget");
 
@@ -75,14 +72,12 @@ public final class StorageMethod {
 
   /** What nodes may ask of each other. */
   static final List<RpcMethod> REPLICA_METHODS =
-      Stream.concat(COMMON_METHODS.stream(), Stream.of(COMPARE, FORWARD, HEARTBEATS, REPAIR))
-          .toList();
+      Stream.concat(COMMON_METHODS.stream(), Stream.of(FORWARD, HEARTBEATS, REPAIR)).toList();
 
   /** What nodes may ask of their own database. */
   static final List<RpcMethod> DATABASE_METHODS =
       Stream.concat(
-              COMMON_METHODS.stream(),
-              Stream.of(COMPARE, FORGET, MISSING_SHARDS, CLAIM, REPAIR_DATABASE))
+              COMMON_METHODS.stream(), Stream.of(FORGET, MISSING_SHARDS, CLAIM, REPAIR_DATABASE))
           .toList();
 
   private StorageMethod() {}

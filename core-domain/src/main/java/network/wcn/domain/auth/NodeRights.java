@@ -7,7 +7,6 @@ import java.util.OptionalLong;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
@@ -148,10 +147,5 @@ public final class NodeRights {
         view.migration().isPresent()
             || (ownSlot.isPresent() && view.primary().holdsAll(ownSlot.getAsInt(), shards));
     return maySend ? Optional.empty() : Optional.of(Refusal.keyspaceVersionMismatch());
-  }
-
-  /** Returns whether {@code peer} may learn the keys and hashes of a shard's records. */
-  public static boolean mayCompare(ClusterView view, PeerId peer, ShardId shard) {
-    return view.slotsOfNode(peer).stream().anyMatch(view.primaryReplicas(shard)::contains);
   }
 }

@@ -18,7 +18,7 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.domain.replication.admission.ModeSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -86,7 +86,7 @@ public final class DirectRights {
     if (slot.isEmpty() || !isReplicaOf(view, slot.getAsInt(), ShardId.of(operation.key()))) {
       return new Verdict.Refuse(DirectRefusal.NOT_A_REPLICA);
     }
-    if (FormatSwitch.usesTtlNote(operation)) {
+    if (ModeSwitch.mapOfNoteRead(operation).isPresent()) {
       return new Verdict.Refuse(DirectRefusal.SCOPE);
     }
     long nowUnixSeconds = nowUnixNanos / NANOS_PER_SECOND;

@@ -10,7 +10,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.domain.replication.admission.ModeSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.Quorum;
@@ -48,7 +48,7 @@ public final class DirectRouting {
     READY,
     /** None is connected; the operator may be down. */
     UNREACHABLE,
-    /** The nodes run the reference, or an earlier release. */
+    /** The nodes run the reference. */
     UNSUPPORTED
   }
 
@@ -84,7 +84,7 @@ public final class DirectRouting {
     if (time.isEmpty()
         || isPaused(nowNanos)
         || operation instanceof Operation.SetExp
-        || FormatSwitch.usesTtlNote(operation)
+        || ModeSwitch.mapOfNoteRead(operation).isPresent()
         || operation instanceof Operation.Extension) {
       return Optional.empty();
     }

@@ -49,14 +49,8 @@ public final class KeyDraft {
    * An update to send.
    *
    * @param after the predicted state of the key once the update is applied
-   * @param replacesLegacyTtl whether the record with the map's {@linkplain LegacyTtl legacy TTL}
-   *     should then be deleted
    */
-  public record Result(
-      KeyCondition condition,
-      KeyChange change,
-      Optional<LoadedKey> after,
-      boolean replacesLegacyTtl) {}
+  public record Result(KeyCondition condition, KeyChange change, LoadedKey after) {}
 
   /** Creates a draft without changes. {@code maxTtl} is the network's maximum TTL. */
   public KeyDraft(LoadedKey loaded, ValueCodec codec, Duration maxTtl) {
@@ -220,31 +214,22 @@ public final class KeyDraft {
     return new Result(
         condition,
         change,
-        header
-            .map(this::headerAfter)
-            .orElseGet(() -> Optional.of(reads.header()))
-            .map(next ->
-                reads.after(
-                    single().current(),
-                    this::fieldAfter,
-                    next,
-                    header.filter(KeyChange.HeaderEdit::clearsFields).isPresent())),
-        reads.hasLegacyTtl() && (!fieldEdits.isEmpty() || header.isPresent()));
+        reads.after(
+            single().current(),
+            this::fieldAfter,
+            header.map(KeyDraft::headerAfter).orElseGet(reads::header),
+            header.filter(KeyChange.HeaderEdit::clearsFields).isPresent()));
   }
 
   private Optional<LiveRecord> fieldAfter(Bytes name) {
     return RecordDraft.edited(
-        map.underRangeWrites(reads.peek(name)), Optional.ofNullable(fieldEdits.get(name)));
+        map.afterMapEdits(reads.peek(name)), Optional.ofNullable(fieldEdits.get(name)));
   }
 
-  /** Predicts the header, except after a range write of format 1, whose versions are unknown. */
-  private Optional<MapHeader> headerAfter(KeyChange.HeaderEdit edit) {
-    boolean changesTtl = edit.replacedExpiration().isPresent();
-    boolean isRangeWrite = changesTtl || edit.clearsFields();
-    return (isRangeWrite ? !map.usesHeaderTtl() : reads.header().hasRangeWrites())
-        ? Optional.empty()
-        : Optional.of(
-            MapHeader.forClients(
-                edit.isSet(), edit.expiration(), changesTtl && edit.expiration().isExplicit()));
+  private static MapHeader headerAfter(KeyChange.HeaderEdit edit) {
+    return MapHeader.forClients(
+        edit.isSet(),
+        edit.expiration(),
+        edit.replacedExpiration().isPresent() && edit.expiration().isExplicit());
   }
 }

@@ -11,11 +11,11 @@ import network.wcn.domain.record.MapKey;
 /**
  * The part of a key that a client has read, or guesses in order to skip the read.
  *
- * @param legacyTtl empty if the notes have not been read
+ * @param isConverted whether the map is known to have no TTL in a note
  * @param isGuess whether it is assumed rather than read, and so has no true versions
  */
 public record LoadedKey(
-    KeySelection selection, KeySnapshot snapshot, Optional<LegacyTtl> legacyTtl, boolean isGuess) {
+    KeySelection selection, KeySnapshot snapshot, boolean isConverted, boolean isGuess) {
   /** Returns the guess that {@code key} has no map, and this single record. */
   public static LoadedKey guess(MapKey key, Optional<LiveRecord> single) {
     return new LoadedKey(
@@ -26,25 +26,17 @@ public record LoadedKey(
             List.of(single),
             List.of(),
             /* isWholeMap= */ true),
-        Optional.empty(),
+        /* isConverted= */ false,
         /* isGuess= */ true);
   }
 
   /** Returns the guess that the key is unchanged at a later time. */
   public LoadedKey guessAt(long unixMillis) {
-    return new LoadedKey(selection, snapshot.at(unixMillis), legacyTtl, /* isGuess= */ true);
+    return new LoadedKey(selection, snapshot.at(unixMillis), isConverted, /* isGuess= */ true);
   }
 
-  /**
-   * Returns whether this may serve as a guess later. A legacy TTL rules that out: no condition
-   * covers it, so it must not be used long after it was read.
-   */
-  public boolean canBeGuessed() {
-    return legacyTtl.filter(notes -> !notes.equals(LegacyTtl.NONE)).isEmpty();
-  }
-
-  public LoadedKey with(LegacyTtl notes) {
-    return new LoadedKey(selection, snapshot, Optional.of(notes), isGuess);
+  public LoadedKey converted() {
+    return new LoadedKey(selection, snapshot, /* isConverted= */ true, isGuess);
   }
 
   /** Returns whether it has neither a single record nor a map. */

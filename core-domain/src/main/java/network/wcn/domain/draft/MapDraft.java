@@ -3,7 +3,6 @@ package network.wcn.domain.draft;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -24,9 +23,7 @@ import network.wcn.domain.record.RecordVersion;
  * The map of a {@link KeyDraft}. As a Redis hash does, it exists while it has a field, and loses
  * its TTL with the last one.
  *
- * <p>Deleting the map, or changing its TTL, is one <em>range write</em> in its {@link MapHeader}.
- * Until the network has finalized release 0.8.0, the fields of a small map are edited one by one
- * instead.
+ * <p>Deleting the map, or changing its TTL, is one edit of its {@link MapHeader}.
  */
 public final class MapDraft {
   /**
@@ -34,30 +31,26 @@ public final class MapDraft {
    *
    * @param isSet whether the map holds the members of a set
    * @param storedExpiration the map's expiration before this draft
-   * @param isCleared whether a range write deletes all stored fields
-   * @param hasRangeExpiration whether a range write gives the stored fields the new expiration
+   * @param isCleared whether the update deletes all stored fields
+   * @param changesTtl whether the update changes the map's TTL
    */
   private record HeaderState(
       boolean isSet,
       Expiration expiration,
       Expiration storedExpiration,
       boolean isCleared,
-      boolean hasRangeExpiration) {
-    HeaderState(boolean isSet, Expiration stored, boolean isCleared) {
-      this(isSet, stored, stored, isCleared, /* hasRangeExpiration= */ false);
+      boolean changesTtl) {
+    HeaderState(boolean isSet, Expiration stored) {
+      this(isSet, stored, stored, /* isCleared= */ false, /* changesTtl= */ false);
     }
 
     HeaderState emptied(boolean clears) {
       return new HeaderState(
-          /* isSet= */ false,
-          Expiration.NEVER,
-          storedExpiration,
-          clears,
-          /* hasRangeExpiration= */ false);
+          /* isSet= */ false, Expiration.NEVER, storedExpiration, clears, /* changesTtl= */ false);
     }
 
     HeaderState with(boolean nextIsSet, Expiration next) {
-      return new HeaderState(nextIsSet, next, storedExpiration, isCleared, hasRangeExpiration);
+      return new HeaderState(nextIsSet, next, storedExpiration, isCleared, changesTtl);
     }
   }
 
@@ -72,12 +65,9 @@ public final class MapDraft {
   /** The fields whose latest edit has an expiration that the map's TTL is to cap. */
   private final Set<Bytes> cappedFields = new HashSet<>(0);
 
-  private final NoteConversion notes;
-
   MapDraft(KeyDraft draft) {
     this.draft = draft;
     this.reads = draft.reads;
-    this.notes = new NoteConversion(draft);
   }
 
   /** Returns an action that restores the current header and capped fields. */
@@ -99,16 +89,10 @@ public final class MapDraft {
 
   /**
    * Returns a field whose TTL is independent of the map's, as in Redis. Its expiration may be later
-   * than the map's, and is {@link Expiration#NEVER} if it only follows the map. Until the network
-   * has finalized release 0.8.0, the map's TTL still replaces one that is at least as long.
+   * than the map's, and is {@link Expiration#NEVER} if it only follows the map.
    */
   public RecordDraft fieldWithOwnTtl(Bytes name) {
     return new RecordDraft(draft, reads.key().field(name), /* hasOwnTtl= */ true);
-  }
-
-  /** Returns whether a change of the map's TTL is stored in its header alone. */
-  boolean usesHeaderTtl() {
-    return draft.limits.hasHeaderTtls() || reads.header().hasHeaderTtl();
   }
 
   public RecordDraft field(String name) {
@@ -120,31 +104,27 @@ public final class MapDraft {
     reads.require(names);
   }
 
-  /** Returns a stored field after this draft's range writes. */
+  /** Returns a stored field after this draft's delete or TTL change of the map. */
   Optional<LiveRecord> stored(Bytes name) {
     Optional<LiveRecord> loaded = reads.field(name);
     draft.checkSize();
-    return underRangeWrites(loaded);
+    return afterMapEdits(loaded);
   }
 
-  Optional<LiveRecord> underRangeWrites(Optional<LiveRecord> loaded) {
+  Optional<LiveRecord> afterMapEdits(Optional<LiveRecord> loaded) {
     Optional<LiveRecord> stored = loaded.filter(unused -> !isCleared());
     return headerState
-        .filter(HeaderState::hasRangeExpiration)
-        .flatMap(state ->
+        .filter(HeaderState::changesTtl)
+        .flatMap(unused ->
             stored
-                .filter(field ->
-                    followsMapTtl(
-                        field.expiration(),
-                        reads.header().hasHeaderTtl() ? Expiration.NEVER : state.storedExpiration,
-                        state.expiration))
+                .filter(field -> !field.expiration().isExact())
                 .map(field ->
                     new LiveRecord(field.value(), inheritedExpiration(), RecordVersion.NONE)))
         .or(() -> stored);
   }
 
   /**
-   * Restores the millisecond of a field's expiration, which is lost if a range write has set it.
+   * Restores the millisecond of a field's expiration, which it lacks if it follows the map's TTL.
    */
   Expiration withMapMillisecond(Expiration fieldExpiration) {
     Expiration mapExpiration =
@@ -158,28 +138,13 @@ public final class MapDraft {
 
   /** Returns a field's expiration, or {@link Expiration#NEVER} if it follows the map's TTL. */
   Expiration ownExpiration(Expiration fieldExpiration) {
-    return fieldExpiration.isExact() && !hasCopiedTtl()
+    return fieldExpiration.isExact()
         ? fieldExpiration
         : MapTtl.ownExpiration(withMapMillisecond(fieldExpiration), expiration());
   }
 
-  /** Returns whether the fields that follow the map's TTL may have an exact copy of it. */
-  private boolean hasCopiedTtl() {
-    return !usesHeaderTtl() || !(reads.header().hasHeaderTtl() || headerState().hasRangeExpiration);
-  }
-
   private boolean isCleared() {
     return headerState.filter(HeaderState::isCleared).isPresent();
-  }
-
-  /**
-   * Returns whether a field takes the map's new expiration. A field keeps its own only if that was
-   * set individually, to the millisecond.
-   */
-  private boolean followsMapTtl(Expiration fieldExpiration, Expiration copied, Expiration to) {
-    return !fieldExpiration.isExact()
-        || fieldExpiration.unixMillis() == copied.unixMillis()
-        || (!usesHeaderTtl() && fieldExpiration.isLaterThan(to));
   }
 
   /** Returns whether the map has a field. */
@@ -264,34 +229,19 @@ public final class MapDraft {
 
   private HeaderState headerState() {
     if (headerState.isEmpty()) {
+      reads.requireConverted();
       MapHeader stored = reads.header();
-      boolean hasExpired = stored.hasExpired(draft.nowUnixMillis());
-      boolean hasTypeOrTtl = stored.isSet() || stored.expiration().isExplicit();
-      if (!hasTypeOrTtl) {
-        Expiration legacy =
-            stored.rangeVersion().isNone() ? notes.mapExpiration() : Expiration.NEVER;
-        headerState =
-            Optional.of(new HeaderState(/* isSet= */ false, legacy, /* isCleared= */ false));
-      } else if (!hasExpired && exists()) {
-        headerState =
-            Optional.of(
-                new HeaderState(stored.isSet(), stored.expiration(), /* isCleared= */ false));
-      } else {
-        headerState =
-            Optional.of(
-                new HeaderState(
-                    /* isSet= */ false, Expiration.NEVER, hasStoredTtlChange() && !exists()));
-      }
+      boolean hasTypeOrTtl =
+          (stored.isSet() || stored.expiration().isExplicit())
+              && !stored.hasExpired(draft.nowUnixMillis())
+              && exists();
+      headerState =
+          Optional.of(
+              hasTypeOrTtl
+                  ? new HeaderState(stored.isSet(), stored.expiration())
+                  : new HeaderState(/* isSet= */ false, Expiration.NEVER));
     }
     return headerState.orElseThrow();
-  }
-
-  /**
-   * Returns whether the header has a TTL change of format 1. Its fields expire up to a second after
-   * the map, and are deleted with it, so that they do not reappear if the key is created again.
-   */
-  private boolean hasStoredTtlChange() {
-    return reads.header().ttlChange().isPresent() && !reads.header().hasHeaderTtl();
   }
 
   /**
@@ -300,16 +250,13 @@ public final class MapDraft {
    */
   void beforeChange() {
     HeaderState unused = headerState();
-    if (!isChanged) {
-      notes.takeOver();
-    }
     isChanged = true;
   }
 
   /**
    * Prepares the write of a field, and returns the expiration to write.
    *
-   * @param isOwnTtl whether to keep an exact expiration that is not before the map's, if possible
+   * @param isOwnTtl whether to keep an exact expiration that is not before the map's
    */
   Expiration prepareFieldWrite(Bytes name, Expiration wanted, boolean isOwnTtl) {
     beforeChange();
@@ -320,16 +267,9 @@ public final class MapDraft {
     }
     HeaderState state = headerState();
     if (state.expiration.isExplicit()) {
-      if (state.expiration.isLaterThan(wanted)) {
-        return wanted;
-      }
-      if (!(isOwnTtl && wanted.isExact() && usesHeaderTtl())) {
-        return inheritedExpiration();
-      }
-      if (hasCopiedTtl()) {
-        expire(state.expiration);
-      }
-      return wanted;
+      return state.expiration.isLaterThan(wanted) || (isOwnTtl && wanted.isExact())
+          ? wanted
+          : inheritedExpiration();
     }
     if (state.isSet && wanted.compareTo(state.expiration) > 0) {
       headerState =
@@ -341,26 +281,14 @@ public final class MapDraft {
 
   /** Returns the expiration for a field that has no TTL of its own. */
   private Expiration inheritedExpiration() {
-    Expiration mapExpiration = headerState().expiration;
-    return hasRangeTtl() ? Expiration.ofDefault(mapExpiration.unixSeconds()) : mapExpiration;
-  }
-
-  /**
-   * Returns whether the fields get their TTL from a range write, either stored or in this draft.
-   */
-  private boolean hasRangeTtl() {
-    return headerState().hasRangeExpiration
-        || (reads.header().ttlChange().isPresent() && !isCleared());
+    return Expiration.ofDefault(headerState().expiration.unixSeconds());
   }
 
   /** Resets the TTL and the type of a map that has lost its last field. */
   void afterDelete() {
     HeaderState state = headerState();
     if ((state.isSet || state.expiration.isExplicit()) && !exists()) {
-      headerState =
-          Optional.of(
-              state.emptied(
-                  state.isCleared || (usesHeaderTtl() ? hasStoredTtlChange() : hasRangeTtl())));
+      headerState = Optional.of(state.emptied(state.isCleared));
     }
   }
 
@@ -386,24 +314,17 @@ public final class MapDraft {
     }
     beforeChange();
     HeaderState old = headerState();
-    boolean usesRange =
-        usesHeaderTtl()
-            || (!old.isCleared
-                && (hasRangeTtl() || reads.peekHasMoreThan(draft.limits.rewrittenFields())));
     if (!old.isCleared) {
-      notes.keepFieldTtls();
+      reads.requireConvertedFieldTtls();
     }
-    Expiration copied = hasCopiedTtl() ? old.expiration : Expiration.NEVER;
-    List<Bytes> names =
-        usesRange || old.isCleared ? List.copyOf(draft.fieldEdits().keySet()) : smallMapNames();
     List<Bytes> fieldsToUpdate =
-        names.stream()
+        List.copyOf(draft.fieldEdits().keySet()).stream()
             .filter(name ->
                 field(name)
                     .current()
                     .map(LiveRecord::expiration)
                     .filter(own ->
-                        followsMapTtl(own, copied, expiration)
+                        !own.isExact()
                             || (cappedFields.contains(name) && !expiration.isLaterThan(own)))
                     .isPresent())
             .toList();
@@ -414,41 +335,19 @@ public final class MapDraft {
                 draft.withinMaxTtl(expiration, Optional.of(old.expiration)),
                 old.storedExpiration,
                 old.isCleared,
-                usesRange));
+                /* changesTtl= */ true));
     fieldsToUpdate.forEach(name -> field(name).expire(expiration));
-  }
-
-  private List<Bytes> smallMapNames() {
-    Set<Bytes> names = new LinkedHashSet<>(reads.leading(draft.limits.rewrittenFields() + 1));
-    names.addAll(draft.fieldEdits().keySet());
-    load(names);
-    return List.copyOf(names);
   }
 
   /** Deletes all fields, whatever their number. */
   public void delete() {
-    boolean usesRange =
-        !isCleared()
-            && (usesHeaderTtl()
-                || reads.header().ttlChange().isPresent()
-                || reads.peekHasMoreThan(draft.limits.rewrittenFields()));
     if (!exists()) {
       return;
     }
     beforeChange();
-    HeaderState old = headerState();
-    if (usesRange || old.isCleared) {
-      reads.nameUsedLeadingFields();
-      draft.dropFieldEdits();
-    } else {
-      for (Bytes name : smallMapNames()) {
-        if (field(name).exists()) {
-          draft.edit(
-              reads.key().field(name), new KeyChange.Delete(/* cancelsFailedWrites= */ false));
-        }
-      }
-    }
-    headerState = Optional.of(old.emptied(usesRange || old.isCleared));
+    reads.nameUsedLeadingFields();
+    draft.dropFieldEdits();
+    headerState = Optional.of(headerState().emptied(/* clears= */ true));
   }
 
   /** Returns the edit of the header, if this draft has changed the map and the header with it. */
@@ -458,8 +357,7 @@ public final class MapDraft {
         .filter(unused -> isChanged)
         .filter(state ->
             state.isCleared
-                || state.hasRangeExpiration
-                || notes.apply()
+                || state.changesTtl
                 || state.isSet != stored.isSet()
                 || keptExpirationMillis(state.isSet, state.expiration)
                     != keptExpirationMillis(stored.isSet(), stored.expiration()))
@@ -468,7 +366,7 @@ public final class MapDraft {
                 state.isSet,
                 state.expiration,
                 state.isCleared,
-                Optional.of(state.storedExpiration).filter(unused -> state.hasRangeExpiration)));
+                Optional.of(state.storedExpiration).filter(unused -> state.changesTtl)));
   }
 
   /**

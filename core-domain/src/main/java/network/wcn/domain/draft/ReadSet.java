@@ -118,13 +118,24 @@ final class ReadSet {
     usesVersions = true;
   }
 
-  LegacyTtl legacyTtl() {
-    return loaded.legacyTtl().orElseThrow(() -> notLoaded(Wanted.LEGACY_TTL));
+  /**
+   * Throws {@link NotLoadedException} if the map's TTL may be outside its header. No field outlives
+   * the TTL in a {@linkplain MapTtl note}, so a single field without a TTL rules that out.
+   */
+  void requireConverted() {
+    boolean mayHaveNote =
+        header().equals(MapHeader.NONE)
+            && sampleExpiration().map(Expiration::isExplicit).orElseGet(() -> !isKnownEmpty());
+    if (header().needsConversion(unixMillis()) || (mayHaveNote && !loaded.isConverted())) {
+      throw notLoaded(Wanted.CONVERSION);
+    }
   }
 
-  /** Returns whether a legacy TTL has been read, and was found. */
-  boolean hasLegacyTtl() {
-    return loaded.legacyTtl().filter(legacyTtl -> legacyTtl.ofMap().isExplicit()).isPresent();
+  /** Like {@link #requireConverted}, for the notes that give fields a TTL of their own. */
+  void requireConvertedFieldTtls() {
+    if (header().equals(MapHeader.NONE) && hasWholeSecondTtl() && !loaded.isConverted()) {
+      throw notLoaded(Wanted.CONVERSION);
+    }
   }
 
   Optional<LiveRecord> single() {
@@ -204,7 +215,7 @@ final class ReadSet {
    * Returns the expiration of some live field, if one is loaded. The condition covers it only on a
    * guess, which may come from a replica that has missed a TTL change.
    */
-  Optional<Expiration> sampleExpiration() {
+  private Optional<Expiration> sampleExpiration() {
     Optional<Bytes> named = findLiveNamed(unused -> true);
     if (named.isPresent()) {
       return named.flatMap(loaded.isGuess() ? this::field : this::peek).map(LiveRecord::expiration);
@@ -216,10 +227,10 @@ final class ReadSet {
   }
 
   /**
-   * Returns whether a leading field has a TTL without a millisecond, as 0.5.0 stored them. The
-   * condition covers that only on a guess.
+   * Returns whether a leading field has a TTL without a millisecond. The condition covers that only
+   * on a guess.
    */
-  boolean hasWholeSecondTtl() {
+  private boolean hasWholeSecondTtl() {
     if (loaded.isGuess()) {
       var unused = leading(Wanted.SMALL_MAP.leadingCount());
       nameUsedLeadingFields();
@@ -232,14 +243,6 @@ final class ReadSet {
   /** Returns whether the loaded data shows that the map is empty. Never requests more data. */
   boolean isKnownEmpty() {
     return snapshot.isWholeMap() && leading(1).isEmpty();
-  }
-
-  /**
-   * Returns whether the map has more than {@code count} fields. The condition does not cover it.
-   */
-  boolean peekHasMoreThan(int count) {
-    requireLeading(count + 1);
-    return snapshot.leading().size() > count;
   }
 
   /** Returns the names of the first {@code count} live fields, or of all if there are fewer. */
@@ -303,7 +306,7 @@ final class ReadSet {
         usesValues,
         usedLeadingCount > 1 ? usedLeadingCount : 0,
         /* versions= */ false,
-        /* legacyTtl= */ false);
+        /* conversion= */ false);
   }
 
   int usedFieldCount() {
@@ -361,7 +364,7 @@ final class ReadSet {
             /* leadingCount= */ 0,
             /* probes= */ false),
         new KeySnapshot(unixMillis(), header, named, leading, isWhole),
-        loaded.legacyTtl().map(unused -> LegacyTtl.NONE),
+        loaded.isConverted(),
         /* isGuess= */ true);
   }
 }

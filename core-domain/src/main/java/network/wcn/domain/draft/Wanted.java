@@ -15,10 +15,10 @@ import network.wcn.domain.record.MapKey;
  *
  * @param leadingCount how many fields from the start of the map
  * @param versions whether the key must be read, because a guess has no versions
- * @param legacyTtl whether to also look for a TTL that an earlier release has stored
+ * @param conversion whether a node must first convert the map, if it is in an earlier format
  */
 public record Wanted(
-    Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean legacyTtl) {
+    Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean conversion) {
   /** Only whether the single record and the map exist, and when they expire. */
   public static final Wanted NOTHING =
       new Wanted(
@@ -26,7 +26,7 @@ public record Wanted(
           /* values= */ false,
           /* leadingCount= */ 0,
           /* versions= */ false,
-          /* legacyTtl= */ false);
+          /* conversion= */ false);
 
   /** The single record's value, and those of all other selected records. */
   public static final Wanted VALUES =
@@ -35,10 +35,10 @@ public record Wanted(
           /* values= */ true,
           /* leadingCount= */ 0,
           /* versions= */ false,
-          /* legacyTtl= */ false);
+          /* conversion= */ false);
 
-  /** The names of all fields, if the map is small enough to be deleted field by field. */
-  public static final Wanted SMALL_MAP = leading(DraftLimits.DEFAULT.rewrittenFields() + 1);
+  /** The names of all fields, if the map is small. */
+  public static final Wanted SMALL_MAP = leading(KeySelection.SMALL_MAP_FIELDS + 1);
 
   /** The names of all fields. */
   public static final Wanted WHOLE_MAP = leading(KeySelection.MAX_MAP_FIELDS + 1);
@@ -49,14 +49,14 @@ public record Wanted(
           /* values= */ false,
           /* leadingCount= */ 0,
           /* versions= */ true,
-          /* legacyTtl= */ false);
-  static final Wanted LEGACY_TTL =
+          /* conversion= */ false);
+  static final Wanted CONVERSION =
       new Wanted(
           Set.of(),
           /* values= */ false,
           /* leadingCount= */ 0,
           /* versions= */ false,
-          /* legacyTtl= */ true);
+          /* conversion= */ true);
 
   public Wanted {
     fields = Collections.unmodifiableSet(new LinkedHashSet<>(fields));
@@ -68,13 +68,13 @@ public record Wanted(
         /* values= */ false,
         /* leadingCount= */ 0,
         /* versions= */ false,
-        /* legacyTtl= */ false);
+        /* conversion= */ false);
   }
 
   /** Returns the first {@code count} fields. */
   public static Wanted leading(int count) {
     return new Wanted(
-        Set.of(), /* values= */ false, count, /* versions= */ false, /* legacyTtl= */ false);
+        Set.of(), /* values= */ false, count, /* versions= */ false, /* conversion= */ false);
   }
 
   /** Returns the union of all {@code parts}. */
@@ -83,20 +83,20 @@ public record Wanted(
     boolean values = false;
     int leadingCount = 0;
     boolean versions = false;
-    boolean legacyTtl = false;
+    boolean conversion = false;
     for (Wanted part : parts) {
       fields.addAll(part.fields);
       values |= part.values;
       leadingCount = Math.max(leadingCount, part.leadingCount);
       versions |= part.versions;
-      legacyTtl |= part.legacyTtl;
+      conversion |= part.conversion;
     }
-    return new Wanted(fields, values, leadingCount, versions, legacyTtl);
+    return new Wanted(fields, values, leadingCount, versions, conversion);
   }
 
   public Wanted andFields(Set<Bytes> names) {
     return fields.isEmpty()
-        ? new Wanted(names, values, leadingCount, versions, legacyTtl)
+        ? new Wanted(names, values, leadingCount, versions, conversion)
         : and(fields(names));
   }
 

@@ -126,8 +126,7 @@ public final class HeartbeatWitness {
   /** Returns the request that a node of {@code ownOperator} sends to a node of {@code callee}. */
   public HeartbeatRequest request(OperatorId ownOperator, OperatorId callee, long nowMillis) {
     return new HeartbeatRequest(
-        memory.announcementOf(ownOperator, nowMillis),
-        Optional.of(memory.announcementOf(callee, nowMillis)));
+        memory.announcementOf(ownOperator, nowMillis), memory.announcementOf(callee, nowMillis));
   }
 
   /**
@@ -150,8 +149,7 @@ public final class HeartbeatWitness {
     }
     memory.add(operator, request.callerHeartbeats().heartbeats(), nowMillis);
     Optional<Announcement> ourHeartbeatsSeenByPeer =
-        request
-            .calleeHeartbeats()
+        Optional.of(request.calleeHeartbeats())
             .filter(reported -> ownOperator.equals(Optional.of(reported.operator())));
     ourHeartbeatsSeenByPeer.ifPresent(
         reported -> onPeerReport(view, operator, reported, nowMillis));

@@ -11,7 +11,7 @@ import network.wcn.domain.identity.OperatorId;
  * @param operator the node's operator, if known
  * @param heartbeats the latest heartbeats that the node knows of any database of its operator
  * @param witnessed the heartbeats that the node remembers of each operator in its view, for the
- *     database to store; empty from nodes of 0.4.0
+ *     database to store
  */
 public record OwnershipCheck(
     NetworkId network,

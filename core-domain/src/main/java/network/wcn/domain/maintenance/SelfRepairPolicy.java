@@ -63,7 +63,7 @@ public final class SelfRepairPolicy {
    */
   private static boolean lacksSources(DirectoryIdentity identity, RepairHistory history) {
     long silentPeers = history.peers().size() - otherOperators(identity).count();
-    return Math.max(history.legacyPeerCount(), silentPeers) > MAX_PEERS_WITHOUT_REBUILDS;
+    return Math.max(history.referencePeerCount(), silentPeers) > MAX_PEERS_WITHOUT_REBUILDS;
   }
 
   /** Returns whether the damaged files that a salvage has set aside may be deleted. */

@@ -13,7 +13,7 @@ public sealed interface ContractCall {
   /**
    * Starts a migration even while the maintenance permit is held, because its holder could
    * otherwise block migrations by taking it repeatedly. Only our contract and our voters support
-   * this call, from 0.5.0 on.
+   * this call.
    */
   record ForceMigration(KeyspaceSpec newKeyspace) implements ByOwner {}
 

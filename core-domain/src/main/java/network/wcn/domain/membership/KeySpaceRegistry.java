@@ -31,7 +31,7 @@ import network.wcn.domain.operation.Refusal;
 public record KeySpaceRegistry(List<Entry> entries) {
   public static final KeySpaceRegistry EMPTY = new KeySpaceRegistry(List.of());
 
-  // No client can open these addresses. Nodes of 0.7.0 refuse reads and writes, as for any other.
+  // No client can open these addresses.
   private static final Bytes CLOSED = Bytes.of((byte) 0);
   private static final Bytes BEING_REMOVED = Bytes.of((byte) 1);
 

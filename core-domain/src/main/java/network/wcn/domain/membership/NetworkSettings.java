@@ -137,9 +137,7 @@ public record NetworkSettings(
         next);
   }
 
-  /**
-   * Returns whether records may live longer than the reference and releases before 0.5.0 keep them.
-   */
+  /** Returns whether records may live longer than the reference keeps them. */
   public boolean allowsLongLifetimes() {
     return maxTtl.compareTo(TimeToLive.MAX) > 0;
   }

@@ -30,11 +30,10 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
   public record Delete(boolean cancelsFailedWrites) implements Edit {}
 
   /**
-   * Replaces the map's header. Its range writes are ordered before the edits of named fields.
+   * Replaces the map's header. This is ordered before the edits of named fields.
    *
    * @param clearsFields whether all fields are deleted
-   * @param replacedExpiration the map's previous expiration; present if a range write changes the
-   *     TTL of all fields
+   * @param replacedExpiration the map's previous expiration; present if the map's TTL changes
    */
   public record HeaderEdit(
       boolean isSet,

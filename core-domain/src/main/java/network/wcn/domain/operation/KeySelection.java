@@ -22,6 +22,9 @@ public record KeySelection(
   /** The size of the largest map that can be read as a whole in one atomic step. */
   public static final int MAX_MAP_FIELDS = 1_024;
 
+  /** The most fields of a map that is cheap to read whole. */
+  public static final int SMALL_MAP_FIELDS = 128;
+
   /** The limit of named fields: all fields of the largest map, and as many new ones. */
   public static final int MAX_NAMED_FIELDS = 2 * MAX_MAP_FIELDS;
 

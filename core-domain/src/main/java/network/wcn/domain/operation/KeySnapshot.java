@@ -56,7 +56,8 @@ public record KeySnapshot(
     List<MapEntry> liveLeading = new ArrayList<>(leading);
     liveLeading.removeIf(
         entry -> !header.isFieldLive(entry.record().expiration(), laterUnixMillis));
-    boolean isHeaderGone = header.hasExpired(laterUnixMillis) && !header.hasRangeWrites();
+    boolean isHeaderGone =
+        header.hasExpired(laterUnixMillis) && !header.needsConversion(laterUnixMillis);
     return new KeySnapshot(
         laterUnixMillis,
         isHeaderGone ? MapHeader.NONE : header,
@@ -78,7 +79,7 @@ public record KeySnapshot(
             .putBoolean(header.isSet())
             .putLong(header.expiration().unixMillis())
             .putBoolean(header.hasExpired(unixMillis))
-            .putBoolean(header.ttlChange().isPresent());
+            .putBoolean(header.hasHeaderTtl());
     for (Optional<LiveRecord> each : named) {
       hash.putBoolean(each.isPresent());
       each.ifPresent(record ->

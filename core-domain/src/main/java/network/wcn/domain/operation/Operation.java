@@ -154,7 +154,7 @@ public sealed interface Operation {
     }
   }
 
-  /** An operation that only coordinators and databases of 0.5.0 or later support. */
+  /** An operation that only coordinators and databases of wcn-java support. */
   sealed interface Extension extends Operation {}
 
   /**
@@ -212,8 +212,7 @@ public sealed interface Operation {
   }
 
   /**
-   * One attempt of a read-modify-write. Nodes of 0.5.0 run it as a {@link Conditional}, which has
-   * the same guarantees.
+   * One attempt of a read-modify-write. It has the guarantees of a {@link Conditional}.
    *
    * @param acknowledgedId the ID of an earlier request that has replaced a version of this record,
    *     and that the client will not send again, so that replicas can drop its outcome from their
@@ -280,8 +279,8 @@ public sealed interface Operation {
   }
 
   /**
-   * An atomic step on the single record and the map with one key. It needs a network that has
-   * finalized 0.7.0.
+   * An atomic step on the single record and the map with one key. It needs a network in native
+   * mode.
    *
    * @see "docs/internals/atomic-keys.md"
    */

@@ -12,6 +12,12 @@ import network.wcn.domain.record.RecordVersion;
  * @param time when the attempt began
  */
 public record UpdateId(long client, long sequence, RecordVersion time) {
+  /**
+   * Where a client's sequence numbers begin. Nodes of 0.8.0 refuse these while they would still
+   * write map headers of format 1.
+   */
+  public static final long FIRST_SEQUENCE = 1L << 48;
+
   public UpdateId {
     if (time.isNone()) {
       throw new IllegalArgumentException("an update needs a time");

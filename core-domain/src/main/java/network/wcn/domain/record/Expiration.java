@@ -6,8 +6,8 @@ package network.wcn.domain.record;
  *
  * <p>The protocol counts in whole seconds. An expiration can also have a <em>detail</em>: its
  * {@linkplain #ofUnixMillis millisecond}, or the mark of a {@linkplain #ofDefault default TTL}. The
- * reference and releases before 0.6.0 drop the detail. Replicas must still agree, so {@link
- * #equals} and {@link #compareTo} ignore it.
+ * reference drops the detail. Replicas must still agree, so {@link #equals} and {@link #compareTo}
+ * ignore it.
  *
  * @param unixSeconds seconds since the Unix epoch, unsigned 64 bits; the record is expired from
  *     this second on

@@ -3,8 +3,7 @@ package network.wcn.domain.record;
 /**
  * Selects the stored fields that a change of a whole map has to rewrite.
  *
- * @param header the map's range writes, and as its expiration the TTL of which fields may have a
- *     copy
+ * @param header the map's delete, and as its expiration the TTL of which fields may have a copy
  * @param deletedUpTo selects the values up to this version
  * @param extendedToSeconds selects the fields that have no TTL of their own, but are stored with an
  *     expiration before this Unix second; 0 for none
@@ -80,7 +79,7 @@ public record FieldFilter(
 
   private long inheritedSecondsOf(RecordHeader field) {
     Expiration expiration = field.expiration();
-    if (isCopy(expiration) || header.writeFor(field).isPresent()) {
+    if (isCopy(expiration) || header.hides(field)) {
       return 0;
     }
     return expiration.isExact() || expiration.isPast(nowUnixSeconds)

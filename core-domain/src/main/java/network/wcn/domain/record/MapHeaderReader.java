@@ -5,21 +5,21 @@ import java.util.function.Function;
 import network.wcn.domain.Bytes;
 
 /**
- * A view of a store in which the range writes of one map's header are applied to the fields. Use it
- * only for that map and the single record with the same key.
+ * A view of a store in which the delete in one map's header is applied to the fields. Use it only
+ * for that map and the single record with the same key.
  */
 public record MapHeaderReader(RecordReader records, MapHeader header) implements RecordReader {
-  /** Returns a view of {@code records} with the range writes of {@code map} applied. */
+  /** Returns a view of {@code records} with the delete of {@code map} applied. */
   public static RecordReader of(RecordReader records, MapKey map) {
     return of(records, MapHeader.of(records.read(MapHeader.keyOf(map))));
   }
 
-  /** Returns a view of {@code records} with the range writes applied, given the map's header. */
+  /** Returns a view of {@code records} with the map's delete applied, given the map's header. */
   public static RecordReader of(RecordReader records, MapHeader header) {
-    return header.rangeVersion().isNone() ? records : new MapHeaderReader(records, header);
+    return header.clearedAt().isNone() ? records : new MapHeaderReader(records, header);
   }
 
-  /** Reads the record at {@code key} from {@code stored}, and applies its map's range writes. */
+  /** Reads the record at {@code key} from {@code stored}, and applies its map's delete. */
   public static Optional<StoredRecord> read(
       RecordKey key, Function<RecordKey, Optional<StoredRecord>> stored) {
     return key instanceof RecordKey.Field field

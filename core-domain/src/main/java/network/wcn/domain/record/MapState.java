@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 
 /**
- * All that a map's header record says. Format 1 has only the {@link MapHeader}. Format 2 adds the
- * {@link HeaderTtl}, and leaves the removal of deleted fields to atomic updates.
+ * All that a map's header record says: the {@link MapHeader}, the {@link HeaderTtl}, and whether
+ * deleted fields have yet to be removed.
  *
  * <p>A map's <em>generation</em> is a range of versions: a delete hides all values up to {@link
  * MapHeader#clearedAt}, and an expiry all up to {@link HeaderTtl#covers}.
@@ -15,7 +15,7 @@ import network.wcn.domain.Bytes;
  * @see "docs/internals/map-ttls.md"
  */
 public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
-  public static final MapState NONE = new MapState(MapHeader.NONE);
+  public static final MapState NONE = new MapState(MapHeader.NONE, Optional.empty(), Purge.DONE);
 
   private static final byte FORMAT = 2;
   private static final int PURGE_PENDING_FLAG = 1;
@@ -26,17 +26,10 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
 
   /** What becomes of the fields that a delete of the whole map hides. */
   public enum Purge {
-    /** Format 1: each database rewrites them by itself. */
-    BY_SWEEP,
     /** Some may still be stored, so the header must be kept. */
     PENDING,
     /** A quorum has tombstones for all of them. */
     DONE
-  }
-
-  /** Makes a state of format 1. */
-  public MapState(MapHeader header) {
-    this(header, Optional.empty(), Purge.BY_SWEEP);
   }
 
   /** Returns the state in a stored header, even if that record has expired. */
@@ -46,10 +39,6 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
 
   public static MapState read(RecordReader records, MapKey map) {
     return of(records.read(MapHeader.keyOf(map)));
-  }
-
-  public boolean isFormat2() {
-    return purge != Purge.BY_SWEEP;
   }
 
   public boolean hasExpired(long nowUnixMillis) {
@@ -74,15 +63,14 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
   public MapState expired() {
 
     return new MapState(
-        new MapHeader(
-            /* isSet= */ false, Expiration.NEVER, ttl.orElseThrow().covers(), header.ttlChange()),
+        new MapHeader(/* isSet= */ false, Expiration.NEVER, ttl.orElseThrow().covers()),
         Optional.empty(),
         Purge.PENDING);
   }
 
   /** Returns the highest version of a value to which this state applies. */
   public RecordVersion versionFloor() {
-    return ttl.map(HeaderTtl::covers).orElseGet(header::rangeVersion);
+    return ttl.map(HeaderTtl::covers).orElseGet(header::clearedAt);
   }
 
   /** Returns the Unix second from which this state hides stored fields, if it ever does. */
@@ -98,34 +86,34 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
   public MapHeader scanHeader(Expiration seen) {
     Expiration copied =
         ttl.map(own -> own.hasCopies() ? own.expiration() : Expiration.NEVER).orElse(seen);
-    return new MapHeader(/* isSet= */ false, copied, header.clearedAt(), header.ttlChange());
+    return new MapHeader(/* isSet= */ false, copied, header.clearedAt());
   }
 
-  /** Returns the header that clients get, which is of format 1 for the sake of release 0.7.0. */
+  /** Returns the header that clients get. */
   public MapHeader forClients() {
-    return isFormat2()
-        ? MapHeader.forClients(header.isSet(), header.expiration(), ttl.isPresent())
-        : header;
+    return MapHeader.forClients(header.isSet(), header.expiration(), ttl.isPresent());
   }
 
   /**
-   * Returns the record that stores this state. After the last purge it is kept as long as a
-   * tombstone, because repair may bring it to a replica before the tombstones of the fields.
+   * Returns the record that stores this state, or a tombstone if none is needed. After the last
+   * purge it is kept as long as a tombstone, because repair may bring it to a replica before the
+   * tombstones of the fields.
    */
   public StoredRecord toRecord(RecordVersion version) {
     if (hidesFieldsFrom().isPresent()) {
       return StoredRecord.value(encode(), Expiration.NEVER, version);
     }
-    if (!isFormat2() || header.clearedAt().isNone()) {
-      return header.toRecord(version);
-    }
-    long keptSeconds = version.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS;
-    return StoredRecord.value(
-        encode(),
-        header.isSet() || header.expiration().isExplicit()
-            ? new Expiration(Math.max(keptSeconds, header.expiration().unixSeconds()))
-            : new Expiration(keptSeconds),
-        version);
+    long keptSeconds =
+        Math.max(
+            header.isSet() || header.expiration().isExplicit()
+                ? header.expiration().unixSeconds()
+                : 0,
+            header.clearedAt().isNone()
+                ? 0
+                : version.unixSeconds() + Retention.TOMBSTONE_TTL_SECONDS);
+    return keptSeconds == 0
+        ? StoredRecord.tombstone(version)
+        : StoredRecord.value(encode(), new Expiration(keptSeconds), version);
   }
 
   /**
@@ -157,7 +145,13 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
 
   private static Optional<MapState> decode(Bytes encoded) {
     if (encoded.size() < FIXED_BYTES + TTL_BYTES || encoded.at(0) != FORMAT) {
-      return MapHeader.decode(encoded).map(MapState::new);
+      // Format 1 is a bare header, and does not say whether its delete has been purged.
+      return MapHeader.decode(encoded)
+          .map(header ->
+              new MapState(
+                  header,
+                  Optional.empty(),
+                  header.clearedAt().isNone() ? Purge.DONE : Purge.PENDING));
     }
     ByteBuffer in = ByteBuffer.wrap(encoded.unsafeArray()).position(1);
     int flags = in.get();

@@ -25,6 +25,11 @@ public final class MapTtl {
 
   private MapTtl() {}
 
+  /** Returns the record whose expiration is that of {@code map}. */
+  public static RecordKey noteOf(MapKey map) {
+    return new RecordKey.Single(map.namespace(), NOTE_PREFIX.concat(map.key()));
+  }
+
   /**
    * Returns the key of the map whose notes are at {@code key}, if any. A note cannot have notes of
    * its own.
@@ -34,6 +39,13 @@ public final class MapTtl {
         ? Optional.of(key.slice(NOTE_PREFIX.size(), key.size()))
             .filter(map -> !map.startsWith(NOTE_PREFIX))
         : Optional.empty();
+  }
+
+  /** Returns the map that a note belongs to, unless it is verified and so never has a header. */
+  public static Optional<MapKey> mapOfNote(RecordKey note) {
+    return mapOfNote(note.key())
+        .filter(unused -> !note.namespace().isVerified())
+        .map(key -> new MapKey(note.namespace(), key));
   }
 
   /** Returns {@code wanted}, capped at the map's expiration so that no field outlives its map. */

@@ -7,10 +7,10 @@ import network.wcn.domain.record.Expiration;
 /**
  * What the cluster view says about releases. The reference implementation ignores it.
  *
- * <p>Installing a release enables nothing that the one before it could not read. The owner
- * <em>finalizes</em> a release once all nodes and databases run it. Only then do servers write its
- * formats and rely on its features, and an older server exits. The finalized release never
- * decreases. Without one, servers do what 0.6.0 does.
+ * <p>A network is in <em>compatible</em> mode until its owner <em>finalizes</em> a release, and in
+ * <em>native</em> mode from then on. Only in compatible mode may the reference be a member. The
+ * finalized release never decreases, and servers of earlier ones are kept out. Nothing else depends
+ * on its number.
  *
  * @param required an announcement only. No server stops because of it, since that could take a
  *     majority down
@@ -48,29 +48,13 @@ public record NetworkReleases(Optional<Release> finalized, Optional<Required> re
     return required.filter(announced -> installed.isBefore(announced.release()));
   }
 
-  /** Returns whether servers may store the headers of maps and the logs of whole keys. */
-  public boolean hasAtomicKeys() {
-    return !canFinalize(new Release(0, 7, 0));
+  /** Returns whether no member runs the reference, which atomic keys and child networks need. */
+  public boolean isNative() {
+    return finalized.isPresent();
   }
 
-  /** Returns whether servers may store a map's TTL in its header alone. */
-  public boolean hasHeaderTtls() {
-    return !canFinalize(new Release(0, 8, 0));
-  }
-
-  /**
-   * Returns whether a replica may still differ from the others by a version that a read repair of
-   * the reference has given it. A network is finalized only after full repair has removed those.
-   *
-   * <p>The vote on such copies must never run beside atomic keys. It could undo one write of an
-   * update, or raise a field's version above those that its map's TTL covers.
-   */
-  public boolean mayHaveReferenceRepairs() {
-    return !hasAtomicKeys();
-  }
-
-  /** Returns whether every node refuses the namespaces of registered key spaces. */
-  public boolean hasKeySpaces() {
-    return !canFinalize(new Release(0, 7, 0));
+  /** Returns the name of the mode, as commands print it. */
+  public String mode() {
+    return isNative() ? "native" : "compatible";
   }
 }

@@ -5,65 +5,54 @@ import java.util.Set;
 import network.wcn.domain.keyspace.Keyspace;
 
 /**
- * Keeps releases before the finalized one away from a network's data.
+ * Decides which peers are new enough to connect.
  *
- * <p>An old server cannot be relied on to stop itself: its view may be outdated, and 0.6.0 does not
- * know about finalizing. So its peers neither call it nor serve it. It then counts in no quorum,
- * and reaches none as a coordinator. Directories and backups get a mark that it refuses.
+ * <p>An old server cannot be relied on to stop itself, because its view may be outdated. So its
+ * peers neither call it nor serve it. It then counts in no quorum, and reaches none as a
+ * coordinator.
  *
- * @see "docs/operate/upgrade.md#what-finalizing-keeps-out"
+ * @param oldest the oldest release of wcn-java that is admitted
+ * @see "docs/operate/upgrade.md#which-releases-work-together"
  */
-public record ReleaseFence(Optional<Release> finalized) {
+public record ReleaseFence(Release oldest, boolean admitsReference) {
   /** The release of this code, without the patch number. */
   public static final Release OWN = new Release(0, 9, 0);
 
-  /** The last release that neither announces itself when it connects, nor reads marks. */
-  public static final Release LAST_UNANNOUNCED = new Release(0, 7, 0);
+  /** The only earlier release whose servers can work beside ours. */
+  public static final Release PREVIOUS = new Release(0, 8, 0);
 
-  /** What to do with a peer. */
-  public enum Verdict {
-    ADMITTED,
-    TOO_OLD,
-    /** The peer is new enough only if it runs {@link ReleaseFence#LAST_UNANNOUNCED}. */
-    UNDECIDED
+  /** Why a database in native mode is not switched, exported or imported. */
+  public static final String NO_SWITCH =
+      "the network is in native mode, so a database can only be replaced by an empty one of wcn-java, which is then rebuilt";
+
+  /**
+   * Returns the fence of a server. Where an even earlier release is finalized, the previous one
+   * still writes the formats of that release, so it is refused too.
+   */
+  public static ReleaseFence ofServer(Optional<Release> finalized) {
+    return new ReleaseFence(
+        finalized.map(release -> release.isBefore(PREVIOUS) ? OWN : release).orElse(PREVIOUS),
+        finalized.isEmpty());
   }
 
-  /** Judges a peer by the release that it announced when it connected. */
-  public Verdict judge(Optional<Release> announced) {
-    if (finalized.isEmpty()) {
-      return Verdict.ADMITTED;
-    }
-    if (announced.orElse(LAST_UNANNOUNCED).isBefore(finalized.get())) {
-      return Verdict.TOO_OLD;
-    }
-    return announced.isPresent() ? Verdict.ADMITTED : Verdict.UNDECIDED;
-  }
-
-  /** Returns why a peer is refused, if its announcement shows that it is too old. */
-  public Optional<String> refusalOf(Optional<Release> announced) {
-    return finalized
-        .filter(unused -> judge(announced) == Verdict.TOO_OLD)
-        .map(release ->
-            "runs the reference or a release before " + release + ", which is finalized");
+  /** Returns the fence of a client, for which the previous release is new enough in any case. */
+  public static ReleaseFence ofClient(Optional<Release> finalized) {
+    return ofServer(finalized.map(release -> release.isBefore(PREVIOUS) ? PREVIOUS : release));
   }
 
   /**
-   * Returns the release with which directories and backups are marked. There is no mark while 0.7.0
-   * has to read them, because it would refuse one as 0.6.0 does.
+   * Returns why a peer is refused, if it is.
+   *
+   * @param release empty for the reference
    */
-  public Optional<Release> mark() {
-    return finalized.filter(LAST_UNANNOUNCED::isBefore);
-  }
-
-  /**
-   * Returns why a database may not be switched, exported or imported. The reference misreads the
-   * records of a finalized network, and such a copy lacks the tombstones that its maps rely on.
-   */
-  public Optional<String> refusalOfSwitch() {
-    return finalized.map(release ->
-        "the network has finalized release "
-            + release
-            + ", so a database can only be replaced by an empty one of wcn-java, which is then rebuilt");
+  public Optional<String> refusalOf(Optional<Release> release) {
+    if (release.isEmpty()) {
+      return Optional.of("runs the reference, but the network is in native mode")
+          .filter(unused -> !admitsReference);
+    }
+    return release
+        .filter(theirs -> theirs.isBefore(oldest))
+        .map(unused -> "runs a release before " + oldest + ", and has to be upgraded");
   }
 
   /**

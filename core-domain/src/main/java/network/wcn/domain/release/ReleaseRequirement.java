@@ -2,6 +2,7 @@ package network.wcn.domain.release;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.api.ClusterMethod;
 
 /**
  * The oldest release that servers may run if the network is to use some feature. Commands check it
@@ -11,13 +12,13 @@ import java.util.Optional;
  * @param includesDatabase whether databases need the release too, and not only nodes
  */
 public record ReleaseRequirement(Release release, boolean includesDatabase) {
-  /** Older nodes cannot read a keyspace with a placement, and stop serving. */
+  /** Nodes of the reference cannot read a keyspace with a placement, and stop serving. */
   public static final ReleaseRequirement PLACEMENTS =
-      new ReleaseRequirement(new Release(0, 3, 0), /* includesDatabase= */ false);
+      new ReleaseRequirement(ReleaseFence.PREVIOUS, /* includesDatabase= */ false);
 
-  /** Older databases drop records with a TTL of more than 30 days. */
+  /** Databases of the reference drop records with a TTL of more than 30 days. */
   public static final ReleaseRequirement LONG_TTLS =
-      new ReleaseRequirement(new Release(0, 5, 0), /* includesDatabase= */ true);
+      new ReleaseRequirement(ReleaseFence.PREVIOUS, /* includesDatabase= */ true);
 
   /** Returns what finalizing {@code release} requires. */
   public static ReleaseRequirement toFinalize(Release release) {
@@ -35,8 +36,8 @@ public record ReleaseRequirement(Release release, boolean includesDatabase) {
 
   /** Returns whether a node that lists these {@linkplain FeatureList features} meets this. */
   public boolean isMetBy(List<String> features) {
-    return FeatureList.knownRelease(features, includesDatabase)
-        .filter(known -> !known.isBefore(release))
-        .isPresent();
+    return includesDatabase
+        ? FeatureList.releaseIn(features).filter(known -> !known.isBefore(release)).isPresent()
+        : features.contains(ClusterMethod.PLACEMENT_FEATURE);
   }
 }

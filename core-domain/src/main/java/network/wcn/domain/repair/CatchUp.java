@@ -17,9 +17,9 @@ public enum CatchUp {
   COMPLETE,
   RUNNING,
   /** The database has fetched from the peers that can be compared, but they are too few. */
-  UNKNOWN_BESIDE_LEGACY_PEERS,
+  UNKNOWN_BESIDE_REFERENCE_PEERS,
   /** The database itself takes no part in full repair. */
-  UNKNOWN_IN_LEGACY_DATABASE;
+  UNKNOWN_IN_REFERENCE_DATABASE;
 
   private static final Duration MAX_AGREEMENT_AGE = Duration.ofSeconds(DatabaseGc.LEASE_SECONDS);
 
@@ -40,13 +40,15 @@ public enum CatchUp {
   /** Returns the state without regard to what other nodes have reported. */
   static CatchUp ofFullRepair(RepairReply reply, Neighbours neighbours) {
     if (reply instanceof RepairReply.Unsupported) {
-      return UNKNOWN_IN_LEGACY_DATABASE;
+      return UNKNOWN_IN_REFERENCE_DATABASE;
     }
     if (!(reply instanceof RepairReply.Status status
         && status.isCaughtUpInOtherShards()
         && status.history().primaryVersion() == neighbours.primaryVersion())) {
       return RUNNING;
     }
-    return neighbours.haveQuorum(status::hasFetchedFrom) ? COMPLETE : UNKNOWN_BESIDE_LEGACY_PEERS;
+    return neighbours.haveQuorum(status::hasFetchedFrom)
+        ? COMPLETE
+        : UNKNOWN_BESIDE_REFERENCE_PEERS;
   }
 }

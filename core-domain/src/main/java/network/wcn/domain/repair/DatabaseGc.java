@@ -65,7 +65,6 @@ public final class DatabaseGc {
   private final MissedShardLog missed = new MissedShardLog(0);
 
   private long leaderId;
-  private boolean leaderFetchesMissed;
   private long leaseEndSeconds = Long.MIN_VALUE;
   private RepairProgress progress = RepairProgress.NONE;
 
@@ -123,7 +122,7 @@ public final class DatabaseGc {
       // The time in which the process was suspended does not count.
       secondsWithoutCheckIn += Math.min(elapsed, LEASE_SECONDS);
     }
-    if (LegacyGc.appliesToOwnNodes(secondsWithoutCheckIn)) {
+    if (ReferenceGc.appliesToOwnNodes(secondsWithoutCheckIn)) {
       hasRepairingNodes = false;
       state = state.withHistory(Optional.empty());
     }
@@ -176,7 +175,7 @@ public final class DatabaseGc {
     boolean lacksRepairs =
         origin.isRecent(wallSeconds)
             ? state.history().isEmpty()
-            : LegacyGc.appliesToOwnNodes(secondsWithoutCheckIn);
+            : ReferenceGc.appliesToOwnNodes(secondsWithoutCheckIn);
     return lacksRepairs || isInterrupted
         ? origin.with(ReferenceOrigin.of(origin.shards(), wallSeconds), wallSeconds)
         : origin;
@@ -196,7 +195,7 @@ public final class DatabaseGc {
     secondsWithoutCheckIn = 0;
     hasRepairingNodes = true;
     hasNewConnectedCheckIn |= node.isConnected();
-    node.missed().ifPresent(update -> missed.addAll(update.reported()));
+    missed.addAll(node.missed().reported());
     long clockStepSeconds = Math.abs(clockOffsetSeconds - connectedClockOffsetSeconds);
     // No connected node has checked in lately, so the database may have missed writes.
     if (uptimeSeconds + clockStepSeconds > connectedUntilSeconds) {
@@ -207,9 +206,7 @@ public final class DatabaseGc {
     }
     connectedUntilSeconds = uptimeSeconds + LEASE_SECONDS;
     connectedClockOffsetSeconds = clockOffsetSeconds;
-    // A leader of a release before 0.8.0 would never fetch the reported shards.
-    boolean replacesOlderNode = node.missed().isPresent() && !leaderFetchesMissed;
-    if (node.id() != leaderId && uptimeSeconds <= leaseEndSeconds && !replacesOlderNode) {
+    if (node.id() != leaderId && uptimeSeconds <= leaseEndSeconds) {
       return status();
     }
     if (node.id() == leaderId && node.generation() == generation && node.history().isPresent()) {
@@ -219,10 +216,9 @@ public final class DatabaseGc {
           state.withHistory(
               node.history().map(reported -> reported.fetchedNoLaterThan(trustedSeconds)));
       progress = node.progress();
-      node.missed().ifPresent(update -> missed.acknowledge(update.fetchedMark()));
+      missed.acknowledge(node.missed().fetchedMark());
     }
     leaderId = node.id();
-    leaderFetchesMissed = node.missed().isPresent();
     leaseEndSeconds = connectedUntilSeconds;
     return status(/* isCallerLeader= */ true);
   }

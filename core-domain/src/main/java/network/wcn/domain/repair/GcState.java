@@ -13,7 +13,7 @@ import network.wcn.domain.record.Retention;
  *     this time, and has purged no younger one. It is the latest of the tombstone times that GC was
  *     given, the time of the latest copy from other replicas, and a day after a copy from the
  *     reference
- * @param history empty while no node runs repairs, so that {@link LegacyGc} applies
+ * @param history empty while no node runs repairs, so that {@link ReferenceGc} applies
  */
 public record GcState(
     GcClock clock, long expiredBySeconds, long gcHorizonSeconds, Optional<RepairHistory> history) {
@@ -31,7 +31,7 @@ public record GcState(
   public GcCutoff cutoffAt(long expirySeconds) {
     return new GcCutoff(
         expirySeconds,
-        history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(LegacyGc.NO_LIMIT));
+        history.map(known -> known.tombstoneSeconds(expirySeconds)).orElse(ReferenceGc.NO_LIMIT));
   }
 
   /**

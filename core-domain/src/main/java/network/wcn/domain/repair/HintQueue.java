@@ -45,7 +45,7 @@ public final class HintQueue<W> {
 
   /** Returns whether to keep hints for a database that has given this reply to a check-in. */
   public static boolean isNeeded(RepairReply reply) {
-    return reply instanceof RepairReply.Status status && status.history().legacyPeerCount() > 0;
+    return reply instanceof RepairReply.Status status && status.history().referencePeerCount() > 0;
   }
 
   /**

@@ -16,10 +16,9 @@ import network.wcn.domain.release.NetworkReleases;
  * Collects what other nodes report about our replica's {@link MissedWrites}, for the next check-in.
  *
  * <p>An operator <em>agrees</em> if one of its nodes has answered that its writes reach us. Nodes
- * before 0.8.0 keep no list of missed writes. They take the request for a {@link
- * RepairRequest.Begin}, which they accept only if they reach us. Nodes without full repair cannot
- * say even that, and agree as long as they are connected. A finalized network has no such nodes, so
- * there a call that ends without a reply means overload, and never agreement.
+ * of the reference keep no list of missed writes, and agree as long as they are connected. A
+ * network in native mode has no such nodes, so there a call that ends without a reply means
+ * overload, and never agreement.
  *
  * <p>A node that has completed a migration that we have not seen end does not agree either, because
  * it sends us no writes for the shards that we have lost. Its reports still count.
@@ -66,13 +65,14 @@ public final class PeerReports {
     Map<Source, RepairRequest.GetMissed> requests = new LinkedHashMap<>();
     for (Source source : connected) {
       Exchange exchange = exchanges.computeIfAbsent(source, unused -> new Exchange());
-      boolean isLegacy =
-          releases.finalized().isEmpty()
-              && LegacyGc.appliesToNode(exchange.receivedMark != 0, exchange.unansweredCalls);
-      if (isLegacy) {
+      boolean isReference =
+          !releases.isNative()
+              && ReferenceGc.appliesToNode(exchange.receivedMark != 0, exchange.unansweredCalls);
+      if (isReference) {
         exchange.agreedAt = Optional.of(now);
       }
-      if (!exchange.isAsking && (!isLegacy || ++exchange.rounds % LegacyGc.PROBE_SECONDS == 0)) {
+      if (!exchange.isAsking
+          && (!isReference || ++exchange.rounds % ReferenceGc.PROBE_SECONDS == 0)) {
         exchange.isAsking = true;
         requests.put(
             source,
@@ -96,8 +96,6 @@ public final class PeerReports {
       exchange.reachesUs = reachesCaller;
       exchange.primaryVersion = version;
       exchange.agreedAt = reachesCaller ? Optional.of(askedAt) : Optional.empty();
-    } else if (reply instanceof RepairReply.Status) {
-      exchange.agreedAt = Optional.of(askedAt);
     }
   }
 

@@ -119,18 +119,18 @@ public final class RepairDriver {
         lease.map(unused -> history),
         progress,
         Optional.empty(),
-        Optional.of(new RepairRequest.MissedUpdate(missed, fetchedMark)));
+        new RepairRequest.MissedUpdate(missed, fetchedMark));
   }
 
   /**
    * Returns whether reported shards need no fetch from further peers. That takes a majority, unless
-   * the database had to catch up without one, beside legacy peers.
+   * the database had to catch up without one, beside reference peers.
    */
   private boolean areEnough(IntPredicate isFetched) {
     if (neighbours.haveQuorum(isFetched)) {
       return true;
     }
-    IntPredicate isSettled = isFetched.or(slot -> history.peer(slot).isLegacy());
+    IntPredicate isSettled = isFetched.or(slot -> history.peer(slot).isReference());
     return !hasFetchedFromMajority()
         && neighbours.haveQuorum(isSettled)
         && reachablePeers.stream().allMatch(isSettled::test);
@@ -172,7 +172,7 @@ public final class RepairDriver {
    * Marks the database as caught up once it has fetched from a majority, itself included. Every
    * acknowledged write is on a majority, and any two majorities overlap.
    *
-   * <p>Legacy peers, which do not support full repair, send nothing. If they are needed for that
+   * <p>Reference peers, which do not support full repair, send nothing. If they are needed for that
    * majority, every reachable peer must be done instead.
    */
   private void updateCaughtUp() {
@@ -187,7 +187,7 @@ public final class RepairDriver {
   }
 
   private boolean hasFetchedFromMajority() {
-    return neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isLegacy());
+    return neighbours.haveQuorum(slot -> isDone(slot) && !history.peer(slot).isReference());
   }
 
   private boolean isDone(int slot) {
@@ -198,7 +198,7 @@ public final class RepairDriver {
   public Optional<RepairSession> next(
       IntPredicate isReachable, long nowUnixSeconds, long nowNanos) {
     IntPredicate isAvailable =
-        isReachable.and(slot -> !isUrgent(slot) && !history.peer(slot).isLegacy());
+        isReachable.and(slot -> !isUrgent(slot) && !history.peer(slot).isReference());
     Optional<RepairSession> ofShards =
         lease.flatMap(status -> shardCatchUp.next(status, isAvailable, nowNanos));
     Optional<RepairSession> full = nextFull(isReachable, nowUnixSeconds, nowNanos);
@@ -231,7 +231,7 @@ public final class RepairDriver {
 
   private boolean isDue(int slot, long nowUnixSeconds) {
     RepairHistory.Peer peer = history.peer(slot);
-    long period = peer.isLegacy() ? LegacyGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
+    long period = peer.isReference() ? ReferenceGc.PROBE_SECONDS : RepairHistory.PERIOD_SECONDS;
     return isUrgent(slot) || nowUnixSeconds >= peer.syncedSeconds() + period;
   }
 
@@ -274,9 +274,9 @@ public final class RepairDriver {
       }
       case RepairSession.Step.Unsupported unused -> {
         attempts.notBeforeNanos = retryNanos;
-        if (LegacyGc.appliesToPeer(history.peer(slot), attempts.unansweredCalls)) {
+        if (ReferenceGc.appliesToPeer(history.peer(slot), attempts.unansweredCalls)) {
           attemptsByPeer.remove(slot);
-          recordResult(slot, RepairHistory.Peer.legacy(generation(), nowUnixSeconds));
+          recordResult(slot, RepairHistory.Peer.ofReference(generation(), nowUnixSeconds));
         }
       }
       case RepairSession.Step.Finished result -> {
@@ -299,7 +299,7 @@ public final class RepairDriver {
    */
   private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
     RepairHistory.Peer before = history.peer(slot);
-    long confirmedBefore = before.isLegacy() ? 0 : before.confirmedSeconds();
+    long confirmedBefore = before.isReference() ? 0 : before.confirmedSeconds();
     boolean isConfirmed =
         result.isPeerConfirmed() && !history.hasPurgedWithout(slot, result.startSeconds());
     history = history.withHeldBytes(result.heldBytes());
@@ -310,7 +310,7 @@ public final class RepairDriver {
             result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds(),
             isConfirmed ? result.startSeconds() : confirmedBefore,
             isConfirmed ? 0 : before.missedRounds(),
-            /* isLegacy= */ false));
+            /* isReference= */ false));
     if (result.hasFetchedAll() && isConfirmed) {
       attemptsByPeer.remove(slot);
       return;

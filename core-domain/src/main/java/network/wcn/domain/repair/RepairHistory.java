@@ -13,7 +13,7 @@ import network.wcn.domain.record.Retention;
 /**
  * What a database knows about its <em>peers</em>, the operators that share a shard with it. This is
  * the evidence for tombstone GC: a tombstone is purged only once every peer is known to have it,
- * except for legacy and given-up peers. {@link #tombstoneSeconds} is that rule.
+ * except for reference and given-up peers. {@link #tombstoneSeconds} is that rule.
  *
  * <p>A <em>round</em> ends when the database has again been found in sync with a majority of each
  * shard's replicas, which happens at most every 12 hours. A peer that misses a week of rounds is
@@ -64,26 +64,26 @@ public record RepairHistory(
    *     never
    * @param fetchedSeconds we have all records that the peer had at this Unix time
    * @param confirmedSeconds the peer has all our records, including tombstones, that were a day old
-   *     at this Unix time. For a legacy peer, the time of the latest probe
+   *     at this Unix time. For a reference peer, the time of the latest probe
    * @param missedRounds how many rounds have ended since the peer was last confirmed
-   * @param isLegacy whether the peer falls under {@link LegacyGc}
+   * @param isReference whether the peer falls under {@link ReferenceGc}
    */
   public record Peer(
       long generation,
       long fetchedSeconds,
       long confirmedSeconds,
       int missedRounds,
-      boolean isLegacy) {
-    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, /* isLegacy= */ false);
+      boolean isReference) {
+    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, /* isReference= */ false);
 
     /** Returns a peer that takes no part in full repair, as found out at the given time. */
-    static Peer legacy(long generation, long nowUnixSeconds) {
+    static Peer ofReference(long generation, long nowUnixSeconds) {
       return new Peer(
           generation,
           /* fetchedSeconds= */ 0,
           nowUnixSeconds,
           /* missedRounds= */ 0,
-          /* isLegacy= */ true);
+          /* isReference= */ true);
     }
 
     public boolean isGivenUp() {
@@ -98,36 +98,40 @@ public record RepairHistory(
     }
 
     /**
-     * Returns whether the peer was fetched from, or found to be legacy, in the given generation. A
-     * fetch does not count once its evidence has been discarded.
+     * Returns whether the peer was fetched from, or found to run the reference, in the given
+     * generation. A fetch does not count once its evidence has been discarded.
      */
     boolean isDoneIn(long currentGeneration) {
-      return generation == currentGeneration && (isLegacy || fetchedSeconds != 0);
+      return generation == currentGeneration && (isReference || fetchedSeconds != 0);
     }
 
     /** Returns the time at which we were last in sync in both directions. */
     long syncedSeconds() {
-      return isLegacy ? confirmedSeconds : Math.min(fetchedSeconds, confirmedSeconds);
+      return isReference ? confirmedSeconds : Math.min(fetchedSeconds, confirmedSeconds);
     }
 
     public Peer withFetchedSeconds(long unixSeconds) {
-      return new Peer(generation, unixSeconds, confirmedSeconds, missedRounds, isLegacy);
+      return new Peer(generation, unixSeconds, confirmedSeconds, missedRounds, isReference);
     }
 
     private Peer withoutEvidence() {
       return new Peer(
-          generation, /* fetchedSeconds= */ 0, /* confirmedSeconds= */ 0, missedRounds, isLegacy);
+          generation,
+          /* fetchedSeconds= */ 0,
+          /* confirmedSeconds= */ 0,
+          missedRounds,
+          isReference);
     }
 
     private Peer afterMissedRound() {
-      return isLegacy
+      return isReference
           ? this
           : new Peer(
               generation,
               fetchedSeconds,
               confirmedSeconds,
               missedRounds + 1,
-              /* isLegacy= */ false);
+              /* isReference= */ false);
     }
   }
 
@@ -143,14 +147,15 @@ public record RepairHistory(
    *   <li>{@code nowUnixSeconds}, or a week earlier during a migration. Joiners cannot be compared
    *       until the migration ends, so tombstones are kept as long as for an unreachable peer.
    *   <li>The time at which each peer was last confirmed; 0 if never, which keeps all tombstones.
-   *       For a given-up peer the time of the latest round counts, and a legacy peer sets no limit.
+   *       For a given-up peer the time of the latest round counts, and a reference peer sets no
+   *       limit.
    * </ul>
    */
   long tombstoneSeconds(long nowUnixSeconds) {
     long seconds = nowUnixSeconds - (isMigrating ? MAX_MISSED_ROUNDS * PERIOD_SECONDS : 0);
     for (Peer peer : peers.values()) {
       long allowed = peer.isGivenUp() ? roundSeconds : peer.confirmedSeconds;
-      seconds = Math.min(seconds, peer.isLegacy ? LegacyGc.NO_LIMIT : allowed);
+      seconds = Math.min(seconds, peer.isReference ? ReferenceGc.NO_LIMIT : allowed);
     }
     return seconds;
   }
@@ -184,9 +189,14 @@ public record RepairHistory(
     return peer(slot).isGivenUp() && roundSeconds > unixSeconds;
   }
 
+  /** Returns the age of the latest round; 0 for a database without peers. */
+  public long secondsSinceRound(long nowUnixSeconds) {
+    return peers.isEmpty() ? 0 : Math.max(0, nowUnixSeconds - roundSeconds);
+  }
+
   /** Returns how many peers take no part in full repair. */
-  public long legacyPeerCount() {
-    return peers.values().stream().filter(Peer::isLegacy).count();
+  public long referencePeerCount() {
+    return peers.values().stream().filter(Peer::isReference).count();
   }
 
   boolean hasGivenUpAnyOf(ReplicaSet replicas) {

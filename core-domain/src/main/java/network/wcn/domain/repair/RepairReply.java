@@ -23,9 +23,8 @@ public sealed interface RepairReply {
    * the tombstone of a value that is not old yet. Shards that are copied from it get a {@link
    * network.wcn.domain.replica.ReferenceOrigin}.
    *
-   * <p>This is true if the reply has no status, because releases before 0.6.0 cannot be
-   * distinguished from the reference. It is also true if the GC horizon is in the future, as after
-   * a copy from the reference.
+   * <p>This is true if the reply has no status, as from the reference. It is also true if the GC
+   * horizon is in the future, as after a copy from the reference.
    */
   default boolean mayLackTombstones(long nowUnixSeconds) {
     long marginSeconds = (Retention.TOMBSTONE_TTL_SECONDS - Retention.OLD_VALUE_AGE_SECONDS) / 2;
@@ -34,12 +33,12 @@ public sealed interface RepairReply {
   }
 
   /**
-   * Returns what this reply means in a network with these releases. A finalized network has no
+   * Returns what this reply means in a network with these releases. A network in native mode has no
    * server without full repair, so there a call that ends without a reply has merely failed, as it
    * does under overload.
    */
   default RepairReply under(NetworkReleases releases) {
-    return this instanceof Unsupported && releases.finalized().isPresent()
+    return this instanceof Unsupported && releases.isNative()
         ? new Failed("it ends calls without a reply")
         : this;
   }
@@ -50,7 +49,7 @@ public sealed interface RepairReply {
    * @param generation see {@link DatabaseGc}
    * @param gcHorizonSeconds see {@link GcState}
    * @param isCallerLeader whether the node that checked in holds the lease, and so runs the repairs
-   * @param releases the database's releases; empty if it runs 0.6.0
+   * @param releases the database's releases, which it adds before it replies
    * @param missed the shards in which nodes have reported missed writes that are not fetched yet
    */
   record Status(
@@ -128,7 +127,7 @@ public sealed interface RepairReply {
 
     /** Returns whether the database has fetched all records of a peer in this generation. */
     boolean hasFetchedFrom(int slot) {
-      return history.peer(slot).isDoneIn(generation) && !history.peer(slot).isLegacy();
+      return history.peer(slot).isDoneIn(generation) && !history.peer(slot).isReference();
     }
 
     /**
@@ -148,18 +147,18 @@ public sealed interface RepairReply {
    * @param heldBytes the size of the tombstones that are more than a day old
    * @param cutAt the last key of the page; empty if the page covers the whole range
    * @param ofLongKeys the hash of each record with a {@linkplain RepairScan long key}, by the key's
-   *     digest; empty before 0.8.0
+   *     digest
    */
   record Hashes(
       Map<Integer, Long> sums,
       long records,
       long heldBytes,
       Optional<RecordKey> cutAt,
-      Optional<Map<Bytes, Long>> ofLongKeys)
+      Map<Bytes, Long> ofLongKeys)
       implements RepairReply {
     public Hashes(
         Map<Integer, Long> sums, long records, long heldBytes, Optional<RecordKey> cutAt) {
-      this(sums, records, heldBytes, cutAt, Optional.empty());
+      this(sums, records, heldBytes, cutAt, Map.of());
     }
   }
 

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
 
 /**
@@ -25,7 +24,7 @@ public sealed interface RepairRequest {
 
   /**
    * Asks a node, not its database, for the {@link RepairReply.Missed} writes of the caller's
-   * replica. Releases before 0.8.0 read it as a {@link Begin}.
+   * replica.
    *
    * @param slot the caller's operator
    * @param acknowledgedMark the mark of the latest reply that the caller's database has; 0 if none
@@ -74,8 +73,7 @@ public sealed interface RepairRequest {
    *     view
    * @param generation the generation to which the results belong
    * @param history empty unless the node holds the lease
-   * @param releases the node's releases; empty if it runs 0.6.0
-   * @param missed empty if the node runs a release before 0.8.0
+   * @param releases the node's releases, which it adds before it sends this
    */
   record CheckIn(
       long id,
@@ -84,7 +82,7 @@ public sealed interface RepairRequest {
       Optional<RepairHistory> history,
       RepairProgress progress,
       Optional<ServerReleases> releases,
-      Optional<MissedUpdate> missed)
+      MissedUpdate missed)
       implements RepairRequest {
     public CheckIn(
         long id,
@@ -92,7 +90,14 @@ public sealed interface RepairRequest {
         long generation,
         Optional<RepairHistory> history,
         RepairProgress progress) {
-      this(id, isConnected, generation, history, progress, Optional.empty(), Optional.empty());
+      this(
+          id,
+          isConnected,
+          generation,
+          history,
+          progress,
+          Optional.empty(),
+          new MissedUpdate(ShardSet.EMPTY, 0));
     }
 
     public CheckIn withReleases(ServerReleases own) {
@@ -102,10 +107,4 @@ public sealed interface RepairRequest {
 
   /** Starts a repair with all peers now. */
   record RepairNow() implements RepairRequest {}
-
-  /** Starts a rebuild. Only nodes of 0.6.0 send it, when a majority has given the database up. */
-  record Rebuild() implements RepairRequest {}
-
-  /** Finalizes a release for this database alone, at its operator's request. */
-  record Finalize(Release release) implements RepairRequest {}
 }

@@ -51,8 +51,6 @@ public final class RepairRights {
           refuseUnless(isPrivate, "only its own operator may start a repair");
       case RepairRequest.Store unused -> Optional.of("only its own nodes may change a database");
       case RepairRequest.CheckIn unused -> Optional.of("only its own nodes may change a database");
-      case RepairRequest.Rebuild unused -> Optional.of("only its own nodes may change a database");
-      case RepairRequest.Finalize unused -> Optional.of("only its own nodes may change a database");
     };
   }
 

@@ -95,7 +95,7 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
           return true;
         });
     return new RepairReply.Hashes(
-        sums, page.count, heldTombstoneBytes.getSum(), page.cutAt, Optional.of(ofLongKeys));
+        sums, page.count, heldTombstoneBytes.getSum(), page.cutAt, ofLongKeys);
   }
 
   /** Returns the first records of the requested buckets, or that of the long key. */

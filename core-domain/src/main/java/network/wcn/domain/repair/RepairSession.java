@@ -145,6 +145,11 @@ public final class RepairSession {
     return missedMark;
   }
 
+  /** Returns how many shards the session compares. */
+  public int shardCount() {
+    return neighbours.sharedWith(peer, scope).count();
+  }
+
   /** Returns whether the session compares all shared shards. */
   public boolean isFull() {
     return scope.equals(neighbours.shards());
@@ -250,10 +255,8 @@ public final class RepairSession {
     if (!buckets.isEmpty()) {
       pendingReads.add(new RepairRequest.Read(page, buckets));
     }
-    if (ours.ofLongKeys().isPresent() && theirs.ofLongKeys().isPresent()) {
-      for (Bytes digest : differing(ours.ofLongKeys().get(), theirs.ofLongKeys().get())) {
-        pendingReads.add(new RepairRequest.Read(page, List.of(), Optional.of(digest)));
-      }
+    for (Bytes digest : differing(ours.ofLongKeys(), theirs.ofLongKeys())) {
+      pendingReads.add(new RepairRequest.Read(page, List.of(), Optional.of(digest)));
     }
     remainingRange = page.until().map(remaining::startingAfter);
     heldBytes += ours.heldBytes() * neighbours.shards().count() / remaining.shards().count();

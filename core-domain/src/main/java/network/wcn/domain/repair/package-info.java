@@ -27,7 +27,7 @@
  *       round, which a majority has confirmed, counts instead ({@link
  *       network.wcn.domain.repair.RepairHistory}).
  *   <li>GC does not wait for a peer without full repair. If the database's own nodes run no
- *       repairs, only condition 1 applies ({@code LegacyGc}).
+ *       repairs, only condition 1 applies ({@code ReferenceGc}).
  * </ul>
  *
  * <p>Start at {@link network.wcn.domain.repair.DatabaseGc#tick}, which combines these conditions

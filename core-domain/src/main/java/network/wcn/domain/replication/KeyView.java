@@ -10,7 +10,6 @@ import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
@@ -21,7 +20,7 @@ import network.wcn.domain.record.StoredRecord;
  * expiry of named records is evaluated in whole seconds, so that clock skew does not make the views
  * differ.
  *
- * @param header the stored {@link MapHeader}, whose range writes have been applied to the fields
+ * @param header the stored {@link MapHeader}, whose delete has been applied to the fields
  * @param named one for each of {@link KeySelection#named}, including tombstones and expired
  *     records. Only live records have a payload
  * @param leading the first live fields
@@ -154,11 +153,8 @@ public record KeyView(
         entries.add(new MapEntry(entry.field(), shown(map, field)));
       }
     }
-    // A header that has been deleted still rules out the TTL notes of earlier releases.
-    MapHeader shown =
-        header.isPresent() && map.equals(MapState.NONE)
-            ? MapHeader.forClients(/* isSet= */ false, Expiration.NEVER, /* hasHeaderTtl= */ false)
-            : map.forClients();
+    // A header that has been deleted still rules out a TTL note.
+    MapHeader shown = header.isPresent() ? map.forClients() : MapHeader.NONE;
     return new KeySnapshot(unixMillis, shown, live, entries, end == End.END_OF_MAP).at(unixMillis);
   }
 

@@ -24,7 +24,7 @@ public record LogStatus(RecordVersion accepted, RecordVersion promised, Holds ho
     SOME,
     /** None of them. A read also gets this for uncommitted writes that it cannot see. */
     NONE,
-    /** The log has no writes. Release 0.7.0 also reports this for any that a read cannot see. */
+    /** The log has no writes. */
     UNRELATED
   }
 

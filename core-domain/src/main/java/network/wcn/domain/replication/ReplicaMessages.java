@@ -82,11 +82,8 @@ public final class ReplicaMessages {
           logMessage(accept, accept.log(), /* isChosen= */ false, keyspaceVersion);
       case ReplicaRequest.CommitKey commit ->
           logMessage(commit, commit.log(), /* isChosen= */ true, keyspaceVersion);
-      case ReplicaRequest.DecideKey(var update, long now, boolean hasHeaderTtls) ->
-          message(
-              update,
-              keyspaceVersion,
-              new RequestTrailer.Read(hasHeaderTtls ? Detail.HEADERS : Detail.FULL, now));
+      case ReplicaRequest.DecideKey(var update, long now) ->
+          message(update, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
       case ReplicaRequest.ScanFields(var map, var filter, var after) ->
           message(
               new Operation.ReadKey(KeySelection.of(map)),
@@ -145,9 +142,7 @@ public final class ReplicaMessages {
       case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.KeyBallot step ->
           Optional.of(paxosStep(selection, step));
       case Operation.UpdateKey update when trailer instanceof RequestTrailer.Read read ->
-          Optional.of(
-              new ReplicaRequest.DecideKey(
-                  update, read.nowUnixSeconds(), read.detail() == Detail.HEADERS));
+          Optional.of(new ReplicaRequest.DecideKey(update, read.nowUnixSeconds()));
       case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.FieldScan scan ->
           Optional.of(new ReplicaRequest.ScanFields(selection.key(), scan.filter(), scan.after()));
       case Operation.Extension unused -> Optional.empty();

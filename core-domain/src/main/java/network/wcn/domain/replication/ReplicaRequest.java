@@ -121,10 +121,8 @@ public sealed interface ReplicaRequest {
    * Asks a key's only replica to run a whole atomic update.
    *
    * @param nowUnixSeconds the coordinator's time
-   * @param hasHeaderTtls whether the network has finalized map headers of format 2
    */
-  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds, boolean hasHeaderTtls)
-      implements ReplicaRequest {}
+  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds) implements ReplicaRequest {}
 
   /** Asks which fields a change of the whole map has to rewrite, beginning after a field. */
   record ScanFields(MapKey map, FieldFilter filter, Optional<Bytes> after)

@@ -12,7 +12,6 @@
  *   <li>{@code handler} decides how a database serves a request, using {@code reads}, {@code
  *       listing} and {@code paxos}.
  *   <li>{@code paxos} has the acceptor and the logs, and explains why a lock has only one holder.
- *   <li>{@code comparison} finds differences between replicas in the background.
  * </ul>
  */
 @NullMarked

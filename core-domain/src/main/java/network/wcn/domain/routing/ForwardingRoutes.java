@@ -14,11 +14,10 @@ public interface ForwardingRoutes<N> extends Routes<N> {
   /** Returns the slots that have an operator. */
   IntStream slots();
 
-  /**
-   * Returns false if a forwarder might take a call for {@code replica} to the wrong nodes, because
-   * that operator lists nodes of another.
-   */
-  boolean mayForwardTo(int replica);
+  /** Returns false if calls to {@code replica} must not be forwarded. */
+  default boolean mayForwardTo(int replica) {
+    return true;
+  }
 
   /** Calls {@link ForwarderChoice#choose}. */
   Optional<Integer> chooseForwarder(int replica, List<Integer> candidates, long nowNanos);

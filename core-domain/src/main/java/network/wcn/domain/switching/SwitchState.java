@@ -31,7 +31,7 @@ import network.wcn.domain.record.StoredRecord;
  */
 public record SwitchState(Direction direction, Phase phase) {
   private static final List<RpcMethod> READING_TRANSFERS =
-      List.of(StorageMethod.READ_DATA, StorageMethod.COMPARE, StorageMethod.MISSING_SHARDS);
+      List.of(StorageMethod.READ_DATA, StorageMethod.MISSING_SHARDS);
   private static final List<RpcMethod> WRITING_TRANSFERS =
       List.of(StorageMethod.WRITE_DATA, StorageMethod.FORGET);
 

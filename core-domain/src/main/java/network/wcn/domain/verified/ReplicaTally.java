@@ -133,18 +133,17 @@ final class ReplicaTally {
   private static String describe(ReplicaReply reply) {
     return switch (reply) {
       case ReplicaReply.Failed(var reason) when reason == ReplicaReply.Reason.UNREACHABLE ->
-          "is not connected, or runs the reference or an earlier release";
+          "is not connected, or runs the reference";
       case ReplicaReply.Failed unused -> "did not answer";
       case ReplicaReply.Answered(StorageResponse.Refused(Refusal refusal)) -> describe(refusal);
-      case ReplicaReply.Answered unused when reply.isDone() ->
-          "has a database of an earlier release";
+      case ReplicaReply.Answered unused when reply.isDone() -> "has a database of the reference";
       case ReplicaReply.Answered unused -> "sent an answer that does not fit the request";
     };
   }
 
   private static String describe(Refusal refusal) {
     return switch (refusal.code()) {
-      case UNAUTHORIZED -> "runs an earlier release, or does not admit this client";
+      case UNAUTHORIZED -> "does not admit this client";
       case KEYSPACE_VERSION_MISMATCH -> "sees another keyspace";
       case INTERNAL -> "refused: " + printable(refusal.message().orElse("no reason given"));
     };

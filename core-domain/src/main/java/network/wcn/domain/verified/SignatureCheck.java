@@ -16,8 +16,8 @@ import network.wcn.domain.replication.StorageResponse;
  */
 public record SignatureCheck(Signatures signatures) {
   /**
-   * How a database acknowledges a record that it has checked. A database of an earlier release
-   * stores anything, and acknowledges without the trailer, so clients do not count it.
+   * How a database acknowledges a record that it has checked. A database of the reference stores
+   * anything, and acknowledges without the trailer, so clients do not count it.
    */
   public static final StorageResponse STORED =
       new StorageResponse.Succeeded(

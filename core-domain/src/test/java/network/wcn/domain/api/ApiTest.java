@@ -17,7 +17,7 @@ class ApiTest {
       assertEquals(Optional.of(method), api.method(method.id()));
     }
     assertEquals(Optional.empty(), api.method(-1));
-    assertEquals(Optional.empty(), api.method(api.methods().size()));
+    assertEquals(Optional.empty(), api.method(api.methods().getLast().id() + 1));
   }
 
   @Test

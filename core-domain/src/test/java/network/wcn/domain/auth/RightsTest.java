@@ -16,7 +16,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
@@ -82,16 +81,6 @@ class RightsTest {
     assertEquals(
         Optional.of(Refusal.keyspaceVersionMismatch()),
         NodeRights.check(view, NODE, new RequestSummary(OptionalLong.empty(), false), now));
-  }
-
-  @Test
-  void onlyTheReplicasOfAShardMayCompareIt() {
-    ShardId shard = new ShardId(7);
-    for (int slot = 0; slot < 6; slot++) {
-      assertEquals(
-          view.primaryReplicas(shard).contains(slot),
-          NodeRights.mayCompare(view, ViewFixture.peer(slot, 0), shard));
-    }
   }
 
   private boolean mayCallDirectly(TokenClaims token, Namespace namespace, long nowUnixSeconds) {

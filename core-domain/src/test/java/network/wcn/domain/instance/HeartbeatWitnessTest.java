@@ -52,8 +52,7 @@ class HeartbeatWitnessTest {
   private HeartbeatResponse tell(Purpose purpose, OperatorId subject, Heartbeat heartbeat) {
     HeartbeatRequest request =
         new HeartbeatRequest(
-            new Announcement(OTHER, List.of()),
-            Optional.of(new Announcement(subject, List.of(heartbeat))));
+            new Announcement(OTHER, List.of()), new Announcement(subject, List.of(heartbeat)));
     return witness.respond(THREE, Optional.of(OWN), purpose, peer(1, 0), request, 0).orElseThrow();
   }
 
@@ -116,7 +115,7 @@ class HeartbeatWitnessTest {
 
     claim(kept);
 
-    assertEquals(Optional.of(kept), witness.request(OWN, OTHER, 0).calleeHeartbeats());
+    assertEquals(kept, witness.request(OWN, OTHER, 0).calleeHeartbeats());
     assertEquals(kept, tell(Purpose.USE, OWN, MISSED).callerHeartbeats());
     assertTrue(claim().witnessed().contains(kept));
   }
@@ -137,8 +136,7 @@ class HeartbeatWitnessTest {
     claim();
     HeartbeatRequest request =
         new HeartbeatRequest(
-            new Announcement(OTHER, List.of()),
-            Optional.of(new Announcement(OWN, List.of(MISSED))));
+            new Announcement(OTHER, List.of()), new Announcement(OWN, List.of(MISSED)));
 
     HeartbeatResponse response =
         witness.respond(FIVE, Optional.of(OWN), Purpose.USE, peer(1, 0), request, 0).orElseThrow();
@@ -186,7 +184,9 @@ class HeartbeatWitnessTest {
   @Test
   void itRemembersTheHeartbeatsOfItsDatabaseAndOfCallers() {
     Heartbeat own = new Heartbeat(RUN, 1, 0);
-    var request = new HeartbeatRequest(new Announcement(OTHER, List.of(MISSED)), Optional.empty());
+    var request =
+        new HeartbeatRequest(
+            new Announcement(OTHER, List.of(MISSED)), new Announcement(OWN, List.of()));
 
     witness.onAnswer(
         claim(),

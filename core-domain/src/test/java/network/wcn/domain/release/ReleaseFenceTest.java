@@ -15,26 +15,29 @@ class ReleaseFenceTest {
     return Optional.of(text).filter(known -> !known.equals("none")).map(Release::parse);
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "none, none, ADMITTED",
-    "0.7, none, UNDECIDED",
-    "0.7, 0.8, ADMITTED",
-    "0.8, none, TOO_OLD",
-    "0.8, 0.8, ADMITTED",
-    "0.8, 0.9, ADMITTED",
-    "0.9, 0.8, TOO_OLD"
-  })
-  void everyReleaseBeforeTheFinalizedOneIsTooOld(
-      String finalized, String announced, ReleaseFence.Verdict verdict) {
-    assertThat(new ReleaseFence(release(finalized)).judge(release(announced))).isEqualTo(verdict);
-  }
-
   @Test
   void aMajorityOfAShardMustNotBeUnchecked() {
     Keyspace fiveReplicas = ViewFixture.finalized().primary();
 
     assertThat(ReleaseFence.coversEveryQuorum(fiveReplicas, Set.of(0, 1))).isTrue();
     assertThat(ReleaseFence.coversEveryQuorum(fiveReplicas, Set.of(0, 1, 2))).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "none, none, true",
+    "none, 0.7, false",
+    "none, 0.8, true",
+    "0.7, 0.8, false",
+    "0.7, 0.9, true",
+    "0.8, none, false",
+    "0.8, 0.8, true",
+    "0.9, 0.8, false",
+    "0.9, 0.10, true"
+  })
+  void serversAdmitThePreviousReleaseOnlyWhereItWritesTheirFormats(
+      String finalized, String peer, boolean isAdmitted) {
+    assertThat(ReleaseFence.ofServer(release(finalized)).refusalOf(release(peer)).isEmpty())
+        .isEqualTo(isAdmitted);
   }
 }

@@ -71,13 +71,14 @@ class ReleasesTest {
   }
 
   @Test
-  void nodesOfRelease060MeetTheRequirementsOfTheFeaturesThatTheyList() {
-    List<String> features = FeatureList.of(NEW, Optional.of(NEW)).subList(0, 2);
+  void placementsNeedOnlyOurNodeAndLongTtlsAlsoOurDatabase() {
+    List<String> features = FeatureList.of(NEW, Optional.empty());
 
     assertThat(ReleaseRequirement.PLACEMENTS.isMetBy(features)).isTrue();
-    assertThat(ReleaseRequirement.LONG_TTLS.isMetBy(features)).isTrue();
-    assertThat(ReleaseRequirement.LONG_TTLS.isMetBy(features.subList(0, 1))).isFalse();
-    assertThat(ReleaseRequirement.toFinalize(OLD).isMetBy(features)).isFalse();
+    assertThat(ReleaseRequirement.PLACEMENTS.isMetBy(List.of())).isFalse();
+    assertThat(ReleaseRequirement.LONG_TTLS.isMetBy(features)).isFalse();
+    assertThat(ReleaseRequirement.LONG_TTLS.isMetBy(FeatureList.of(NEW, Optional.of(NEW))))
+        .isTrue();
   }
 
   @Test

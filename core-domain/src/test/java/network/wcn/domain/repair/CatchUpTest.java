@@ -164,7 +164,7 @@ class CatchUpTest {
   void besideAMajorityThatCannotBeComparedMissedWritesAreUnknown() {
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     network.settle();
-    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_REFERENCE_PEERS);
 
     b.replies = reply -> reply;
     network.passDays(1);
@@ -192,7 +192,7 @@ class CatchUpTest {
     c.driver.onViewConfirmed();
     network.settle();
 
-    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
+    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_REFERENCE_PEERS);
   }
 
   private static Neighbours neighboursOfC(long keyspaceVersion, boolean isMigrating) {
@@ -202,7 +202,7 @@ class CatchUpTest {
   @Test
   void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
     assertThat(CatchUp.ofFullRepair(new RepairReply.Unsupported(), c.driver.neighbours()))
-        .isEqualTo(CatchUp.UNKNOWN_IN_LEGACY_DATABASE);
+        .isEqualTo(CatchUp.UNKNOWN_IN_REFERENCE_DATABASE);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static network.wcn.domain.repair.ThreeReplicas.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -166,23 +165,7 @@ class MissedWritesTest {
   }
 
   @Test
-  void peersThatKeepNoListAgreeByAcceptingTheRequest() {
-    List.of(a, b)
-        .forEach(member ->
-            member.replies =
-                reply -> reply instanceof RepairReply.Missed ? member.gc.status() : reply);
-    network.passSeconds(20);
-    assertHasCaughtUp();
-
-    List.of(a, b)
-        .forEach(
-            member -> member.replies = _ -> new RepairReply.Failed("it has not reconnected yet"));
-    network.settle();
-    assertThat(c.catchUp()).isEqualTo(CatchUp.RUNNING);
-  }
-
-  @Test
-  void overloadedPeersOfAFinalizedNetworkAreNotTakenForLegacyNodes() {
+  void overloadedPeersOfAFinalizedNetworkAreNotTakenForReferenceNodes() {
     network.releases = NetworkReleases.NONE.finalizing(new Release(0, 7, 0));
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     miss(key(1));
@@ -202,19 +185,7 @@ class MissedWritesTest {
     c.missedWrites.onMissed(SLOT_OF_C, new ShardId(1));
     network.passSeconds(2);
 
-    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_LEGACY_PEERS);
-  }
-
-  @Test
-  void anUpgradedNodeTakesTheLeaseFromOneThatIgnoresReports() {
-    RepairRequest.CheckIn older =
-        new RepairRequest.CheckIn(7, true, 0, Optional.empty(), RepairProgress.NONE);
-    assertThat(c.gc.checkIn(older, 100).isCallerLeader()).isTrue();
-
-    assertThat(
-            c.gc.checkIn(c.driver.checkIn(_ -> true, false, ShardSet.EMPTY), 101).isCallerLeader())
-        .isTrue();
-    assertThat(c.gc.checkIn(older, 102).isCallerLeader()).isFalse();
+    assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_REFERENCE_PEERS);
   }
 
   @ParameterizedTest

@@ -322,7 +322,7 @@ class TombstoneGcTest {
     c.replies = _ -> new RepairReply.Unsupported();
     a.restart();
     network.settle();
-    assertThat(third().isLegacy()).as("a busy server looks the same for a while").isFalse();
+    assertThat(third().isReference()).as("a busy server looks the same for a while").isFalse();
     IntStream.range(0, 3).forEach(_ -> network.settle());
     c.isUp = false;
     delete();

@@ -15,6 +15,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -76,7 +77,10 @@ class SignatureCheckTest {
   @Test
   void aVerifiedMapGetsNoHeader() {
     StoredRecord cleared =
-        new MapHeader(/* isSet= */ false, Expiration.NEVER, LATER, Optional.empty())
+        new MapState(
+                new MapHeader(/* isSet= */ false, Expiration.NEVER, LATER),
+                Optional.empty(),
+                MapState.Purge.PENDING)
             .toRecord(LATER);
 
     assertFalse(CHECK.mayStore(MapHeader.keyOf(new MapKey(OWNER.namespace(), KEY.key())), cleared));

@@ -171,7 +171,7 @@ class VerifiedCoordinationTest {
 
     assertTrue(refusal.isRetryable());
     assertSays(ViewFixture.id(2) + " is not connected", refusal);
-    assertSays(ViewFixture.id(3) + " has a database of an earlier release", refusal);
+    assertSays(ViewFixture.id(3) + " has a database of the reference", refusal);
   }
 
   @Test

@@ -15,7 +15,7 @@ public interface PeerFence {
    * Returns why a connection to or from {@code peer} is refused, as words that follow the peer's
    * name in an error. Called on the transport's threads, and must not block.
    *
-   * @param announced empty for the reference, and for releases before 0.8.0
+   * @param announced the peer's release, or an upper bound on it; empty for the reference
    */
   Optional<String> refusal(PeerId peer, Api api, Optional<Release> announced);
 }

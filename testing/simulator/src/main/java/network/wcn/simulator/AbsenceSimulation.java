@@ -30,7 +30,6 @@ import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedOwner;
@@ -113,7 +112,6 @@ public final class AbsenceSimulation {
   }
 
   private SimulationReport run(boolean returnsOneByOne) {
-    new SimulatedAntiEntropy(world).begin();
     ReplicaSet replicas = keyspace.replicas(ShardId.of(LARGE_MAP.key()));
     List<Integer> shuffledReplicas =
         outages.shuffledSlots().stream().filter(replicas::contains).toList();
@@ -165,7 +163,7 @@ public final class AbsenceSimulation {
     RecordVersion deletedAt = new RecordVersion(micros);
     MapState purged =
         new MapState(
-            new MapHeader(/* isSet= */ true, Expiration.NEVER, deletedAt, Optional.empty()),
+            new MapHeader(/* isSet= */ true, Expiration.NEVER, deletedAt),
             Optional.empty(),
             MapState.Purge.DONE);
     for (int slot : staying) {

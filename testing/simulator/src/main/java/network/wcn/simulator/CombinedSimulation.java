@@ -20,7 +20,6 @@ import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.RecordModel;
 import network.wcn.simulator.workload.RecordModel.State;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedDisk;
 import network.wcn.simulator.world.SimulatedOperator;
@@ -112,7 +111,6 @@ public final class CombinedSimulation {
   }
 
   private SimulationReport run() {
-    new SimulatedAntiEntropy(world).begin();
     idle(Recovery.SETTLING_NANOS);
     workload.writeAll();
     for (int stepsLeft = random.nextInt(MAX_STEPS / 3, MAX_STEPS + 1); stepsLeft > 0; stepsLeft--) {
@@ -187,7 +185,7 @@ public final class CombinedSimulation {
    * there are older servers, which cannot be compared.
    */
   private void checkStatus() {
-    if (faults.hasOlderServers()) {
+    if (world.scenario.isMixed()) {
       return;
     }
     for (RecordModel record : workload.records()) {
@@ -222,7 +220,7 @@ public final class CombinedSimulation {
     world.wake();
     idle(GC_HOURS * HOUR_NANOS);
     awaitNoProblem(Guarantee.REPLICAS_BECOME_EQUAL, this::findMissingCopy);
-    if (!faults.hasOlderServers()) {
+    if (!world.scenario.isMixed()) {
       awaitNoProblem(Guarantee.DELETES_FREE_SPACE, this::findDeadRecord);
     }
     for (RecordModel record : workload.records()) {
@@ -241,7 +239,7 @@ public final class CombinedSimulation {
     long liveBytes = liveBytes();
     for (int slot = 0; slot < world.operators.size(); slot++) {
       SimulatedDisk disk = world.operator(slot).database.disk;
-      if (faults.hasOlderServers()
+      if (world.scenario.isMixed()
           || world.conditions.runsCommands()
           || disk.level() == DiskBudget.Level.NO_WRITES
           || !disk.couldHold(liveBytes)) {

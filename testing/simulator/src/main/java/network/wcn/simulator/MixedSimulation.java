@@ -23,7 +23,6 @@ import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.MixedWorkload;
 import network.wcn.simulator.workload.RecordModel;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedChain;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedNode;
@@ -82,7 +81,6 @@ public final class MixedSimulation {
 
   private SimulationReport run() {
     world.trace(() -> "the reference: " + world.scenario.ofReference());
-    new SimulatedAntiEntropy(world).begin();
     if (random.nextInt(4) == 0) {
       startAsNewNetwork();
     }

@@ -21,7 +21,6 @@ import network.wcn.simulator.workload.FinalReads;
 import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.SimulatedOperator;
 import network.wcn.simulator.world.SimulatedOwner;
@@ -97,7 +96,6 @@ public final class OutageSimulation {
   }
 
   private SimulationReport run() {
-    new SimulatedAntiEntropy(world).begin();
     if (random.nextInt(4) == 0) {
       startEmptyAndLoseOneMachine();
     }

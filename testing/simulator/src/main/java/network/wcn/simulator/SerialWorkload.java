@@ -109,8 +109,8 @@ final class SerialWorkload {
   /** Changes a TTL, or makes a compare-and-set that renews, deletes or replaces the value. */
   private void modify(RecordModel record, LiveRecord found) {
     State renewed = new State(found.value(), newExpiration());
-    // Replicas of the reference and of 0.5.0 give weaker guarantees for these operations.
-    if (faults.hasOlderServers()) {
+    // Replicas of the reference give weaker guarantees for these operations.
+    if (world.scenario.isMixed()) {
       return;
     }
     Optional<Condition> unchanged =

@@ -16,7 +16,6 @@ import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Geography;
 import network.wcn.simulator.world.Scenario;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
 
@@ -62,7 +61,6 @@ public final class Simulation {
 
   private SimulationReport run() {
     List<Integer> pauseHours = world.scenario.pauseHours();
-    new SimulatedAntiEntropy(world).begin();
     faults.startLongOutage();
     work();
     workload.pass(Recovery.SETTLING_NANOS);

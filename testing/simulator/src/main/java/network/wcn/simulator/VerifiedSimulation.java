@@ -19,7 +19,6 @@ import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.VerifiedWorkload;
 import network.wcn.simulator.world.Links;
 import network.wcn.simulator.world.LyingOperator;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
@@ -75,7 +74,6 @@ public final class VerifiedSimulation {
   }
 
   private SimulationReport run() {
-    new SimulatedAntiEntropy(world).begin();
     for (int round = 0; round < ROUNDS; round++) {
       work();
       heal();

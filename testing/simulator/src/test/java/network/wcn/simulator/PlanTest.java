@@ -23,7 +23,7 @@ class PlanTest {
   private static final int LONG_TIER_FACTOR = 50;
 
   private static Plan plan(long seed, Schedule schedule, Workload workload) {
-    return Plan.draw(seed).with(schedule).with(workload).without(Hazard::isKnownToFail);
+    return Plan.draw(seed).with(schedule).with(workload);
   }
 
   private static List<SimulationReport> run(Schedule schedule, Workload workload, int seedsInCi) {

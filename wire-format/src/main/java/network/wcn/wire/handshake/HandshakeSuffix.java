@@ -19,6 +19,15 @@ public record HandshakeSuffix(boolean sharesStream, Optional<Release> release) {
   private static final int OFFER_SIZE_BYTES = Preamble.OFFER.size();
   private static final Bytes NO_OFFER = Bytes.wrap(new byte[OFFER_SIZE_BYTES]);
   private static final Bytes RELEASE_MARKER = Bytes.utf8("+r");
+  private static final Release LAST_UNANNOUNCED = new Release(0, 7, 0);
+
+  /**
+   * Returns the sender's release, or 0.7.0 for all that send only the offer; empty for the
+   * reference.
+   */
+  public Optional<Release> senderRelease() {
+    return release.or(() -> Optional.of(LAST_UNANNOUNCED).filter(unused -> sharesStream));
+  }
 
   public Bytes encode(Api api) {
     if (release.isEmpty()) {

@@ -26,11 +26,7 @@ public final class Preamble {
   /** Announces that the sender supports a shared stream. */
   public static final Bytes OFFER = Bytes.utf8("+m1\0");
 
-  /**
-   * The offer on {@link Api#COORDINATOR}, which has the same size as {@link #OFFER}. It differs so
-   * that nodes do not accept the {@link #OFFER} of clients before release 0.4.0, which would also
-   * put their large requests on the shared stream.
-   */
+  /** The offer on {@link Api#COORDINATOR}, which has the same size as {@link #OFFER}. */
   private static final Bytes OFFER_TO_COORDINATOR = Bytes.utf8("+c1\0");
 
   private static final int NAME_SIZE_BYTES = 16;

@@ -71,7 +71,7 @@ public final class GcStateCodec {
           to.u64(peer.generation());
           to.u64(peer.confirmedSeconds());
           to.u32(peer.missedRounds());
-          to.bool(peer.isLegacy());
+          to.bool(peer.isReference());
         });
     out.u64(history.roundSeconds());
     out.u64(history.caughtUpGeneration());

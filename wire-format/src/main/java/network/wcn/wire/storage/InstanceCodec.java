@@ -2,7 +2,6 @@ package network.wcn.wire.storage;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -121,35 +120,33 @@ public final class InstanceCodec {
   public static Bytes encodeRequest(HeartbeatRequest request) {
     return PostcardWriter.encode(out -> {
       writeAnnouncement(out, request.callerHeartbeats());
-      request.calleeHeartbeats().ifPresent(ofCallee -> writeAnnouncement(out, ofCallee));
+      writeAnnouncement(out, request.calleeHeartbeats());
     });
   }
 
   public static HeartbeatRequest decodeRequest(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
-    return new HeartbeatRequest(
-        readAnnouncement(in),
-        in.remaining() > 0 ? Optional.of(readAnnouncement(in)) : Optional.empty());
+    return new HeartbeatRequest(readAnnouncement(in), readAnnouncement(in));
   }
 
   /** Returns the payload of a response of {@code heartbeats}. */
   public static Bytes encodeResponse(HeartbeatResponse response) {
     return PostcardWriter.encode(out -> {
       writeAnnouncement(out, response.callerHeartbeats());
-      if (response.mayBeOutdated()) {
-        out.bool(true);
-      }
+      out.bool(response.mayBeOutdated());
+      response.unixMillis().ifPresent(out::u64);
     });
   }
 
   public static HeartbeatResponse decodeResponse(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
-    return new HeartbeatResponse(readAnnouncement(in), in.remaining() > 0 && in.bool());
+    return new HeartbeatResponse(
+        readAnnouncement(in),
+        in.remaining() > 0 && in.bool(),
+        in.remaining() > 0 ? OptionalLong.of(in.u64()) : OptionalLong.empty());
   }
 
-  /**
-   * Writes an optional list at the end of a message, which release 0.4.0 neither writes nor reads.
-   */
+  /** Writes the list that ends a message, unless it is empty. */
   private static void writeWitnessed(PostcardWriter out, List<Announcement> witnessed) {
     if (!witnessed.isEmpty()) {
       out.list(witnessed, InstanceCodec::writeAnnouncement);

@@ -8,8 +8,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.Sha256;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
@@ -42,9 +42,7 @@ public final class RepairCodec {
           RepairRequest.Read.class,
           RepairRequest.Store.class,
           RepairRequest.CheckIn.class,
-          RepairRequest.RepairNow.class,
-          RepairRequest.Rebuild.class,
-          RepairRequest.Finalize.class);
+          RepairRequest.RepairNow.class);
   private static final List<Class<? extends RepairReply>> REPLIES =
       List.of(
           RepairReply.Status.class,
@@ -72,7 +70,6 @@ public final class RepairCodec {
       switch (request) {
         case RepairRequest.GetStatus unused -> {}
         case RepairRequest.RepairNow unused -> {}
-        case RepairRequest.Rebuild unused -> {}
         case RepairRequest.Begin begin -> out.u64(begin.nowUnixSeconds());
         case RepairRequest.GetMissed missed -> {
           out.u64(missed.nowUnixSeconds());
@@ -105,11 +102,9 @@ public final class RepairCodec {
           RepairTrailer.of(
                   node.history(),
                   node.releases(),
-                  node.missed()
-                      .map(update -> new MissedShards(update.fetchedMark(), update.reported())))
+                  new MissedShards(node.missed().fetchedMark(), node.missed().reported()))
               .write(out);
         }
-        case RepairRequest.Finalize(Release release) -> out.u32(release.number());
       }
     });
   }
@@ -127,9 +122,7 @@ public final class RepairCodec {
               Trailer.MAIN.read(in, body -> body.fixed(Sha256.SIZE_BYTES)));
       case 4 -> new RepairRequest.Store(readRows(in));
       case 5 -> readCheckIn(in);
-      case 6 -> new RepairRequest.RepairNow();
-      case 7 -> new RepairRequest.Rebuild();
-      default -> new RepairRequest.Finalize(RepairTrailer.readRelease(in));
+      default -> new RepairRequest.RepairNow();
     };
   }
 
@@ -155,9 +148,7 @@ public final class RepairCodec {
         history.map(trailer::addTo),
         progress,
         trailer.releases(),
-        trailer
-            .missed()
-            .map(missed -> new RepairRequest.MissedUpdate(missed.shards(), missed.mark())));
+        new RepairRequest.MissedUpdate(trailer.missed().shards(), trailer.missed().mark()));
   }
 
   public static Bytes encodeReply(RepairReply reply) {
@@ -172,18 +163,15 @@ public final class RepairCodec {
           writeProgress(out, status.progress());
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
-          RepairTrailer.of(
-                  Optional.of(status.history()),
-                  status.releases(),
-                  Optional.of(status.missed()).filter(missed -> !missed.equals(MissedShards.NONE)))
+          RepairTrailer.of(Optional.of(status.history()), status.releases(), status.missed())
               .write(out);
         }
         case RepairReply.Hashes hashes -> {
           GcStateCodec.writeMap(out, hashes.sums(), PostcardWriter::u64);
           out.u64(hashes.records());
           out.u64(hashes.heldBytes());
-          out.option(hashes.cutAt(), ShardPageCodec::writeKey);
-          Trailer.MAIN.write(out, hashes.ofLongKeys(), RepairCodec::writeLongKeys);
+          out.option(hashes.cutAt(), RepairCodec::writeKey);
+          Trailer.MAIN.write(out, Optional.of(hashes.ofLongKeys()), RepairCodec::writeLongKeys);
         }
         case RepairReply.Rows rows -> {
           out.list(rows.rows(), RepairCodec::writeRow);
@@ -212,8 +200,8 @@ public final class RepairCodec {
               GcStateCodec.readMap(in, PostcardReader::u64),
               in.u64(),
               in.u64(),
-              in.option(ShardPageCodec::readKey),
-              Trailer.MAIN.read(in, RepairCodec::readLongKeys));
+              in.option(RepairCodec::readKey),
+              Trailer.MAIN.read(in, RepairCodec::readLongKeys).orElse(Map.of()));
       case 2 -> new RepairReply.Rows(readRows(in), in.bool());
       case 3 -> new RepairReply.Failed(in.string());
       case 4 -> new RepairReply.Unsupported();
@@ -237,7 +225,7 @@ public final class RepairCodec {
         health,
         isCallerLeader,
         trailer.releases(),
-        trailer.missed().orElse(MissedShards.NONE));
+        trailer.missed());
   }
 
   private static void writeLongKeys(PostcardWriter out, Map<Bytes, Long> hashes) {
@@ -259,19 +247,19 @@ public final class RepairCodec {
 
   private static void writeRange(PostcardWriter out, RepairRange range) {
     out.fixed(range.shards().toBytes());
-    out.option(range.after(), ShardPageCodec::writeKey);
-    out.option(range.until(), ShardPageCodec::writeKey);
+    out.option(range.after(), RepairCodec::writeKey);
+    out.option(range.until(), RepairCodec::writeKey);
   }
 
   private static RepairRange readRange(PostcardReader in) {
     return new RepairRange(
         ShardSet.fromBytes(in.fixed(ShardSet.SIZE_BYTES)),
-        in.option(ShardPageCodec::readKey),
-        in.option(ShardPageCodec::readKey));
+        in.option(RepairCodec::readKey),
+        in.option(RepairCodec::readKey));
   }
 
   private static void writeRow(PostcardWriter out, RepairReply.Row row) {
-    ShardPageCodec.writeKey(out, row.key());
+    writeKey(out, row.key());
     RecordCodec.writeHeader(out, row.record().header());
     out.u16(row.record().header().expiration().detail());
     out.bytes(row.record().payload());
@@ -283,7 +271,7 @@ public final class RepairCodec {
           Namespace.SIZE_BYTES,
           row ->
               new RepairReply.Row(
-                  ShardPageCodec.readKey(row),
+                  readKey(row),
                   new StoredRecord(
                       RecordCodec.readHeader(row).withDetail(row.u16()), row.bytes())));
     } catch (IllegalArgumentException e) {
@@ -298,5 +286,22 @@ public final class RepairCodec {
 
   private static RepairProgress readProgress(PostcardReader in) {
     return new RepairProgress(in.u64(), in.u64());
+  }
+
+  private static void writeKey(PostcardWriter out, RecordKey key) {
+    out.fixed(key.namespace().toBytes());
+    out.bytes(key.key());
+    Optional<Bytes> field =
+        key instanceof RecordKey.Field place ? Optional.of(place.field()) : Optional.empty();
+    out.option(field, PostcardWriter::bytes);
+  }
+
+  private static RecordKey readKey(PostcardReader in) {
+    Namespace namespace = Namespace.fromBytes(in.fixed(Namespace.SIZE_BYTES));
+    Bytes key = in.bytes();
+    Optional<Bytes> field = in.option(PostcardReader::bytes);
+    return field.isPresent()
+        ? new RecordKey.Field(namespace, key, field.get())
+        : new RecordKey.Single(namespace, key);
   }
 }

@@ -15,19 +15,16 @@ import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * The fields that releases since 0.7.0 have added to a check-in and to a repair status. They form a
- * {@link Trailer}, so that they cannot be confused with the database run that nodes append to every
- * request.
+ * The fields that end a check-in and a repair status. They form a {@link Trailer}, so that they
+ * cannot be confused with the database run that nodes append to every request.
  *
  * @param fetchedSeconds one fetch time for each peer in the message's history
- * @param missed since 0.8.0; in a check-in, the reported shards and the fetched mark
+ * @param missed in a check-in, the reported shards and the fetched mark
  */
 record RepairTrailer(
-    List<Long> fetchedSeconds, Optional<ServerReleases> releases, Optional<MissedShards> missed) {
+    List<Long> fetchedSeconds, Optional<ServerReleases> releases, MissedShards missed) {
   static RepairTrailer of(
-      Optional<RepairHistory> history,
-      Optional<ServerReleases> releases,
-      Optional<MissedShards> missed) {
+      Optional<RepairHistory> history, Optional<ServerReleases> releases, MissedShards missed) {
     return new RepairTrailer(
         history.stream()
             .flatMap(known -> known.peers().values().stream())
@@ -37,19 +34,14 @@ record RepairTrailer(
         missed);
   }
 
-  /** Writes the trailer, unless it would add nothing to the message of release 0.6.0. */
   void write(PostcardWriter out) {
-    boolean isNeeded =
-        releases.isPresent()
-            || missed.isPresent()
-            || fetchedSeconds.stream().anyMatch(time -> time != 0);
     Trailer.MAIN.write(
         out,
-        Optional.of(this).filter(unused -> isNeeded),
+        Optional.of(this),
         (body, unused) -> {
           body.list(fetchedSeconds, PostcardWriter::u64);
           body.option(releases, RepairTrailer::writeReleases);
-          missed.ifPresent(shards -> writeMissed(body, shards));
+          writeMissed(body, missed);
         });
   }
 
@@ -67,8 +59,8 @@ record RepairTrailer(
                     body.list(1, PostcardReader::u64),
                     body.option(in ->
                         new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease))),
-                    body.remaining() == 0 ? Optional.empty() : Optional.of(readMissed(body))))
-        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty(), Optional.empty()));
+                    body.remaining() == 0 ? MissedShards.NONE : readMissed(body)))
+        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty(), MissedShards.NONE));
   }
 
   static void writeMissed(PostcardWriter out, MissedShards missed) {
@@ -85,7 +77,7 @@ record RepairTrailer(
             .orElse(ShardSet.EMPTY));
   }
 
-  static Release readRelease(PostcardReader in) {
+  private static Release readRelease(PostcardReader in) {
     try {
       return Release.ofNumber(in.u32());
     } catch (IllegalArgumentException e) {

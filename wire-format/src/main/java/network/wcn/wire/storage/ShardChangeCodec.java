@@ -1,7 +1,6 @@
 package network.wcn.wire.storage;
 
 import java.util.List;
-import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.ShardChange;
@@ -31,14 +30,11 @@ public final class ShardChangeCodec {
   }
 
   /**
-   * Returns the change, or empty for a plain bitmap, which nodes up to 0.5.0 send.
+   * Returns the change.
    *
-   * @throws MalformedMessageException if {@code payload} is neither
+   * @throws MalformedMessageException if {@code payload} is none
    */
-  public static Optional<ShardChange> decode(Bytes payload) {
-    if (payload.size() == ShardSet.SIZE_BYTES) {
-      return Optional.empty();
-    }
+  public static ShardChange decode(Bytes payload) {
     if (payload.size() != ShardSet.SIZE_BYTES + 1) {
       throw new MalformedMessageException(
           "a change of shards cannot have " + payload.size() + " bytes");
@@ -47,8 +43,7 @@ public final class ShardChangeCodec {
     if (kind >= KINDS.size()) {
       throw new MalformedMessageException("unknown change of shards: " + kind);
     }
-    return Optional.of(
-        new ShardChange(
-            KINDS.get(kind), ShardSet.fromBytes(payload.slice(0, ShardSet.SIZE_BYTES))));
+    return new ShardChange(
+        KINDS.get(kind), ShardSet.fromBytes(payload.slice(0, ShardSet.SIZE_BYTES)));
   }
 }

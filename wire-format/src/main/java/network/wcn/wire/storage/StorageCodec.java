@@ -153,10 +153,7 @@ public final class StorageCodec {
         .orElseGet(() -> StorageResponse.of(answer));
   }
 
-  /**
-   * Adds the map header, which has its own trailer so that clients of 0.6.0 can still read the
-   * metadata.
-   */
+  /** Adds the map header, which has its own trailer. */
   private static StorageResponse withMapHeader(StorageResponse response, PostcardReader trailers) {
     return response instanceof StorageResponse.Succeeded(var answer, var metadata)
             && metadata.isPresent()

@@ -36,36 +36,21 @@ public final class TimeCodec {
         : time.concat(PostcardWriter.encode(out -> out.u64(maxTtl.toSeconds())));
   }
 
-  /** Returns the response in a network that may have finalized the release with atomic keys. */
-  public static Bytes encode(OptionalLong unixMicros, Duration maxTtl, boolean hasAtomicKeys) {
-    return hasAtomicKeys
+  /** Returns the whole response. Two flags stand for native mode. */
+  public static Bytes encode(OptionalLong unixMicros, Duration maxTtl, boolean isNative) {
+    return isNative
         ? PostcardWriter.encode(out -> {
           out.optionalU64(unixMicros);
           out.u64(maxTtl.toSeconds());
+          out.bool(true);
           out.bool(true);
         })
         : encode(unixMicros, maxTtl);
   }
 
-  /** Returns the response with all that the network has finalized. */
-  public static Bytes encode(
-      OptionalLong unixMicros, Duration maxTtl, boolean hasAtomicKeys, boolean hasHeaderTtls) {
-    Bytes earlier = encode(unixMicros, maxTtl, hasAtomicKeys);
-    return hasAtomicKeys && hasHeaderTtls
-        ? earlier.concat(PostcardWriter.encode(out -> out.bool(true)))
-        : earlier;
-  }
-
-  /** Returns whether a response says that the network has atomic keys. */
-  public static boolean decodeHasAtomicKeys(Bytes response) {
+  /** Returns whether a response says that the network is in native mode. */
+  public static boolean decodeIsNative(Bytes response) {
     return ReplicaMetadataCodec.readFlag(flagsOf(response));
-  }
-
-  /** Returns whether a response says that the network stores a map's TTL in its header alone. */
-  public static boolean decodeHasHeaderTtls(Bytes response) {
-    PostcardReader flags = flagsOf(response);
-    boolean hasAtomicKeys = ReplicaMetadataCodec.readFlag(flags);
-    return hasAtomicKeys && ReplicaMetadataCodec.readFlag(flags);
   }
 
   private static PostcardReader flagsOf(Bytes response) {

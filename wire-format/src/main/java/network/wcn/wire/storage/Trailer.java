@@ -12,9 +12,8 @@ import network.wcn.wire.postcard.PostcardWriter;
  * Extra data that our nodes append to messages, and that other nodes ignore: {@code f7 57 43 4e ||
  * type || length || body}, where the length is that of the body, as a u64 varint.
  *
- * <p>A message has at most one trailer of each type, in ascending order. Releases before 0.6.0 read
- * only the first trailer, and ignore it unless it is {@link #MAIN}. The reference ignores all bytes
- * after a message. A later release may append fields to a body.
+ * <p>A message has at most one trailer of each type, in ascending order. The reference ignores all
+ * bytes after a message. A later release may append fields to a body.
  *
  * @see "docs/internals/protocol.md#our-extensions"
  */

@@ -120,11 +120,4 @@ public final class RowCodec {
     }
     return new StoredRecord(header, payload);
   }
-
-  /**
-   * Returns whether {@code row} needs format 2, which releases before 0.6.0 treat as corruption.
-   */
-  public static boolean needsFormatTwo(StoredRecord row) {
-    return row.header().expiration().detail() != 0;
-  }
 }

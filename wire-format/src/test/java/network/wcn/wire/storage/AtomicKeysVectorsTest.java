@@ -11,10 +11,8 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Condition;
@@ -34,7 +32,6 @@ import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.record.TimeToLive;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.wire.Vectors;
 import network.wcn.wire.storage.RecordedReplicas.Call;
 import org.junit.jupiter.api.Test;
@@ -44,14 +41,12 @@ import org.junit.jupiter.api.Test;
  * map's header. {@code -Dwcn.record=true} writes the vectors anew.
  */
 class AtomicKeysVectorsTest {
-  private static final String FILE = "atomic-keys.json";
   private static final MapKey KEY =
       new MapKey(Namespace.parse("0x" + "11".repeat(20) + "/7"), Bytes.utf8("key"));
   private static final Bytes FIELD = Bytes.utf8("field");
   private static final Expiration LATER = Expiration.ofUnixMillis(NOW * 1_000 + 60_250);
 
   private final Map<String, List<Call>> cases = new LinkedHashMap<>();
-  private boolean hasHeaderTtls;
 
   private static RecordVersion version(long micros) {
     return new RecordVersion(NOW * 1_000_000 + micros);
@@ -66,7 +61,7 @@ class AtomicKeysVectorsTest {
     return new Operation.UpdateKey(
         KeyCondition.of(selection, seen, false),
         change,
-        new UpdateId(7, FormatSwitch.sequenceOf(sequence, hasHeaderTtls), version(10L * sequence)),
+        new UpdateId(7, UpdateId.FIRST_SEQUENCE + sequence, version(10L * sequence)),
         new Turn(version(10L * sequence), 40));
   }
 
@@ -110,11 +105,9 @@ class AtomicKeysVectorsTest {
             new Operation.Conditional(
                 new Operation.Del(KEY.field(FIELD), version(40)), Condition.ABSENT, 8)));
     cases.put("only_replica", new RecordedReplicas(1).run(create));
-    if (hasHeaderTtls) {
-      RecordedReplicas second = new RecordedReplicas(3);
-      second.recorded = 1;
-      cases.put("accept_that_completes_a_quorum", second.run(create));
-    }
+    RecordedReplicas second = new RecordedReplicas(3);
+    second.recorded = 1;
+    cases.put("accept_that_completes_a_quorum", second.run(create));
   }
 
   private void assertRecordedIn(String file) throws IOException {
@@ -127,8 +120,7 @@ class AtomicKeysVectorsTest {
   }
 
   @Test
-  void headersOfFormat2HaveTheRecordedBytes() throws IOException {
-    hasHeaderTtls = true;
+  void coordinatorsAndReplicasExchangeTheRecordedBytes() throws IOException {
     runAll();
     RecordedReplicas expired = new RecordedReplicas(3);
     Expiration past = Expiration.ofUnixMillis(NOW * 1_000 - 5);
@@ -146,25 +138,13 @@ class AtomicKeysVectorsTest {
   }
 
   @Test
-  void coordinatorsAndReplicasExchangeTheRecordedBytes() throws IOException {
-    runAll();
-
-    assertRecordedIn(FILE);
-    assertEquals(
-        List.of(4, 4, 3),
-        Stream.of("update", "range_write", "conflict")
-            .map(name -> Objects.requireNonNull(cases.get(name)).size())
-            .toList());
-  }
-
-  @Test
   void theTimeSaysThatThereAreAtomicKeysAfterTheMaximumTtl() {
     Bytes response = TimeCodec.encode(OptionalLong.of(5), TimeToLive.MAX, true);
 
-    assertEquals("0105809a9e0101", response.toHex());
-    assertTrue(TimeCodec.decodeHasAtomicKeys(response));
+    assertEquals("0105809a9e010101", response.toHex());
+    assertTrue(TimeCodec.decodeIsNative(response));
     assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(response));
     assertFalse(
-        TimeCodec.decodeHasAtomicKeys(TimeCodec.encode(OptionalLong.of(5), TimeToLive.UNLIMITED)));
+        TimeCodec.decodeIsNative(TimeCodec.encode(OptionalLong.of(5), TimeToLive.UNLIMITED)));
   }
 }

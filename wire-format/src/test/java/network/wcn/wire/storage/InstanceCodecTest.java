@@ -78,19 +78,21 @@ class InstanceCodecTest {
   }
 
   @Test
-  void heartbeatsAreExchangedWithAndWithoutTheirLaterParts() {
-    for (boolean isLater : List.of(false, true)) {
-      HeartbeatRequest request =
-          new HeartbeatRequest(ANNOUNCEMENT, Optional.of(ANNOUNCEMENT).filter(_ -> isLater));
-      HeartbeatResponse response = new HeartbeatResponse(ANNOUNCEMENT, isLater);
-      Bytes ofRequest = Bytes.fromHex(ANNOUNCED + (isLater ? ANNOUNCED : ""));
-      Bytes ofResponse = Bytes.fromHex(ANNOUNCED + (isLater ? "01" : ""));
+  void heartbeatsAreAnsweredWithTheTime() {
+    HeartbeatRequest request = new HeartbeatRequest(ANNOUNCEMENT, ANNOUNCEMENT);
+    HeartbeatResponse response = new HeartbeatResponse(ANNOUNCEMENT, true).sentAt(5);
 
-      assertEquals(ofRequest, InstanceCodec.encodeRequest(request));
-      assertEquals(request, InstanceCodec.decodeRequest(ofRequest));
-      assertEquals(ofResponse, InstanceCodec.encodeResponse(response));
-      assertEquals(response, InstanceCodec.decodeResponse(ofResponse));
-    }
+    assertEquals(ANNOUNCED + ANNOUNCED, InstanceCodec.encodeRequest(request).toHex());
+    assertEquals(request, InstanceCodec.decodeRequest(Bytes.fromHex(ANNOUNCED + ANNOUNCED)));
+    assertEquals(ANNOUNCED + "0105", InstanceCodec.encodeResponse(response).toHex());
+    assertEquals(response, InstanceCodec.decodeResponse(Bytes.fromHex(ANNOUNCED + "0105")));
+  }
+
+  @Test
+  void theAnswerOfThePreviousReleaseHasNoTime() {
+    assertEquals(
+        new HeartbeatResponse(ANNOUNCEMENT, false),
+        InstanceCodec.decodeResponse(Bytes.fromHex(ANNOUNCED)));
   }
 
   @Test

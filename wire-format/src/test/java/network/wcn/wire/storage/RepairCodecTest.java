@@ -40,6 +40,7 @@ class RepairCodecTest {
           KEY,
           StoredRecord.value(
               Bytes.utf8("v"), Expiration.ofUnixMillis(8_005), new RecordVersion(8)));
+  private static final String EMPTY_TRAILER_HEX = "f757434e0105" + "0100" + "00" + "0000";
   private static final String ROW_HEX = KEY_HEX + "01090800" + "05" + "0176";
   private static final RepairRange RANGE =
       new RepairRange(ShardSet.ALL, Optional.of(KEY), Optional.empty());
@@ -68,14 +69,10 @@ class RepairCodecTest {
             new RepairRequest.Read(RANGE, List.of(), Optional.of(DIGEST)),
             "0401" + ROW_HEX,
             new RepairRequest.Store(List.of(ROW)),
-            "0509010301" + HISTORY_HEX + "ac0202",
+            "0509010301" + HISTORY_HEX + "ac0202" + EMPTY_TRAILER_HEX,
             new RepairRequest.CheckIn(9, true, 3, Optional.of(HISTORY), PROGRESS),
             "06",
-            new RepairRequest.RepairNow(),
-            "07",
-            new RepairRequest.Rebuild(),
-            "08bc05",
-            new RepairRequest.Finalize(new Release(0, 7, 0)))
+            new RepairRequest.RepairNow())
         .forEach((hex, request) -> {
           assertEquals(hex, RepairCodec.encodeRequest(request).toHex());
           assertEquals(request, RepairCodec.decodeRequest(Bytes.fromHex(hex)));
@@ -85,13 +82,12 @@ class RepairCodecTest {
   @Test
   void replies() {
     Map.of(
-            "fe000304" + HISTORY_HEX + "ac0202" + "0100",
+            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + EMPTY_TRAILER_HEX,
             new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
-            "fe01010506" + "070801" + KEY_HEX,
+            "fe01010506" + "070801" + KEY_HEX + "f757434e010100",
             new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),
             "fe0100070800" + "f757434e0122" + "01" + DIGEST.toHex() + "06",
-            new RepairReply.Hashes(
-                Map.of(), 7, 8, Optional.empty(), Optional.of(Map.of(DIGEST, 6L))),
+            new RepairReply.Hashes(Map.of(), 7, 8, Optional.empty(), Map.of(DIGEST, 6L)),
             "fe0201" + ROW_HEX + "01",
             new RepairReply.Rows(List.of(ROW), true),
             "fe03026e6f",
@@ -122,14 +118,14 @@ class RepairCodecTest {
   }
 
   @Test
-  void fetchTimesFollowEverythingThatRelease060Reads() {
+  void fetchTimesAreInTheTrailerAndInTheFile() {
     RepairHistory history =
         HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 5, false))));
     RepairRequest checkIn = new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS);
     RepairReply status =
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
     GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(history));
-    String trailer = "f757434e0103" + "0109" + "00";
+    String trailer = "f757434e0105" + "0109" + "00" + "0000";
     Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
     Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + trailer);
     Bytes file =
@@ -154,10 +150,11 @@ class RepairCodecTest {
             "fe000304"
                 + HISTORY_HEX
                 + "ac02020001"
-                + "f757434e0108"
+                + "f757434e010a"
                 + "0100"
                 + "01bd05"
-                + "01bc05");
+                + "01bc05"
+                + "0000");
 
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));
@@ -197,7 +194,7 @@ class RepairCodecTest {
                 Optional.empty(),
                 PROGRESS,
                 Optional.empty(),
-                Optional.of(new RepairRequest.MissedUpdate(missed.shards(), 4))));
+                new RepairRequest.MissedUpdate(missed.shards(), 4)));
     List<RepairReply> replies =
         List.of(
             new RepairReply.Missed(missed, false, 0),

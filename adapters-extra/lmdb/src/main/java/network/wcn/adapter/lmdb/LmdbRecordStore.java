@@ -39,7 +39,6 @@ import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.stored.RowCodec;
 import network.wcn.wire.stored.RowKey;
 import org.jspecify.annotations.Nullable;
 import org.lmdbjava.CopyFlags;
@@ -75,7 +74,6 @@ public final class LmdbRecordStore implements CopyableStore {
   private final ReentrantLock writeLock = new ReentrantLock(true);
 
   private final AtomicBoolean isReadOnlyReported = new AtomicBoolean();
-  private volatile boolean isFormatRaised;
   private volatile boolean isMapFull;
   private volatile long lastTransactionId;
   private long sweepLimitRows = Integer.MAX_VALUE;
@@ -203,7 +201,6 @@ public final class LmdbRecordStore implements CopyableStore {
         "writing a batch",
         () -> {
           try (Txn<ByteBuffer> transaction = tables.env().txnWrite()) {
-            raiseFormatFor(merges);
             MergeBatch<RowKey> batch = new MergeBatch<>(tables.rows(transaction));
             List<MergeResult> results = merges.stream().map(merge -> merge(merge, batch)).toList();
             if (batch.changes() > 0) {
@@ -373,18 +370,5 @@ public final class LmdbRecordStore implements CopyableStore {
     OPEN_STORES.values().remove(this);
     sweeper.close();
     gate.close(database::close);
-  }
-
-  /**
-   * Upgrades the directory's format only when a row needs the new one. Until then, a directory from
-   * 0.5.0 can be downgraded.
-   */
-  private void raiseFormatFor(List<Merge> merges) {
-    if (!isFormatRaised
-        && !database.directory().isFresh()
-        && merges.stream().map(Merge::incoming).anyMatch(RowCodec::needsFormatTwo)) {
-      database.directory().confirm();
-      isFormatRaised = true;
-    }
   }
 }

@@ -66,9 +66,7 @@ record OpenDatabase(
 
   private void upgrade() {
     try {
-      if (directory.isFresh() || !tables.legacyTables().isEmpty()) {
-        directory.confirm();
-      }
+      directory.confirm();
       LmdbUpgrade.run(tables);
     } catch (RuntimeException e) {
       tables.close();

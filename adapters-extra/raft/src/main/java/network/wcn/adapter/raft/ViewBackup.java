@@ -1,15 +1,11 @@
 package network.wcn.adapter.raft;
 
-import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.Ledger;
-import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.voters.GroupState;
 import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * A network's address and view, as a file: to restore a Raft group, or to carry a contract's view
@@ -39,19 +35,11 @@ public record ViewBackup(OperatorId network, ContractView view) {
   }
 
   /**
-   * Returns the file from which the machines of a new or restored network start. If that network is
-   * finalized, earlier releases refuse the file. At the first start, no running peer can keep them
-   * out.
+   * Returns the file from which the machines of a new or restored network start. Releases before
+   * 0.8.0 refuse it: at the first start, no running peer can keep them out.
    */
   public Bytes encodeAsGenesis() {
-    return encode(markOf(view).isPresent() ? CheckedFormat.MARKED_BACKUP : CheckedFormat.BACKUP);
-  }
-
-  /**
-   * Returns the oldest release that may read a file with {@code view}, if it is marked with one.
-   */
-  public static Optional<Release> markOf(ContractView view) {
-    return new ReleaseFence(ReleaseSettings.in(view.settings()).finalized()).mark();
+    return encode(CheckedFormat.MARKED_BACKUP);
   }
 
   private Bytes encode(CheckedFormat format) {

@@ -5,15 +5,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import network.wcn.domain.Bytes;
-import network.wcn.domain.voters.Bootstrap;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.wire.MalformedMessageException;
 
@@ -43,34 +39,13 @@ public final class VoterLink implements AutoCloseable {
    */
   public static VoterStatus statusOf(VoterAddress voter) {
     try (VoterLink link = to(voter)) {
-      return link.ask(new Request.Inspect()) instanceof Reply.Inspection(VoterStatus status)
-          ? status
-          : link.statusOfEarlierRelease();
+      if (link.ask(new Request.Inspect()) instanceof Reply.Inspection(VoterStatus status)) {
+        return status;
+      }
+      throw new IOException("it did not report its status");
     } catch (IOException e) {
       throw new ChainException(voter.hostAndPort() + ": " + reason(e), e);
     }
-  }
-
-  /**
-   * Requests the status of a voter of an earlier release. It has the shared bootstrap ID, and
-   * reports its group ID only in the reply to a read.
-   */
-  private VoterStatus statusOfEarlierRelease() throws IOException {
-    if (!(ask(new Request.Describe()) instanceof Reply.Description(VoterStatus status))) {
-      throw new IOException("it did not report its status");
-    }
-    if (!status.hasQuorum() && status.network().isEmpty()) {
-      return status;
-    }
-    Optional<Bytes> group =
-        status.hasQuorum() && ask(Request.Read.VERSION) instanceof Reply.State state
-            ? Optional.of(state.group())
-            : Optional.empty();
-    return status.with(
-        Optional.of(new Bootstrap(Bootstrap.SHARED_ID, group)),
-        status.standing(),
-        Map.of(),
-        Optional.empty());
   }
 
   /**
@@ -83,9 +58,7 @@ public final class VoterLink implements AutoCloseable {
       return switch (link.ask(new Request.Export())) {
         case Reply.Exported(ViewBackup backup) -> backup;
         case Reply.NoNetwork _ -> throw new IOException("it has no network");
-        default ->
-            throw new IOException(
-                "it runs an earlier release; on its machine, run wcn voter export from this release");
+        default -> throw new IOException("it did not send its view");
       };
     } catch (IOException e) {
       throw new ChainException(voter.hostAndPort() + ": " + reason(e), e);

@@ -24,11 +24,7 @@ import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.backup.StoreEngine;
 
-/**
- * Lists what a backup contains, so that a restore notices damage. Stored within the backup.
- *
- * @param finalized the oldest release that may restore the backup
- */
+/** Lists what a backup contains, so that a restore notices damage. Stored within the backup. */
 public record BackupManifest(
     String engine,
     int engineFormat,
@@ -36,11 +32,9 @@ public record BackupManifest(
     String writer,
     RecordCounts counts,
     List<Entry> files,
-    Optional<DirectoryOwner> owner,
-    Optional<Release> finalized) {
-  private static final int UNMARKED_FORMAT = 1;
+    Optional<DirectoryOwner> owner) {
 
-  /** The newest format. It names the finalized release, and releases before 0.8.0 refuse it. */
+  /** The newest format. Its member {@code finalized} is the oldest release that may restore it. */
   private static final int FORMAT = 2;
 
   private static final int BUFFER_BYTES = 256 << 10;
@@ -85,22 +79,15 @@ public record BackupManifest(
         writer,
         counts,
         List.of(),
-        Optional.empty(),
         Optional.empty());
   }
 
   BackupManifest withFiles(List<Entry> entries) {
-    return new BackupManifest(
-        engine, engineFormat, createdAt, writer, counts, entries, owner, finalized);
+    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, entries, owner);
   }
 
   BackupManifest withOwner(Optional<DirectoryOwner> next) {
-    return new BackupManifest(
-        engine, engineFormat, createdAt, writer, counts, files, next, finalized);
-  }
-
-  BackupManifest withFinalized(Optional<Release> next) {
-    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, files, owner, next);
+    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, files, next);
   }
 
   public long sizeBytes() {
@@ -109,8 +96,8 @@ public record BackupManifest(
 
   Bytes encode() {
     ObjectNode root = JSON.createObjectNode();
-    root.put("format", finalized.isPresent() ? FORMAT : UNMARKED_FORMAT);
-    finalized.ifPresent(release -> root.put("finalized", release.toString()));
+    root.put("format", FORMAT);
+    root.put("finalized", ReleaseFence.OWN.toString());
     root.put("engine", engine);
     root.put("engine_format", engineFormat);
     root.put("created_at", createdAt.toString());
@@ -163,8 +150,7 @@ public record BackupManifest(
           root.required("writer").asText(),
           new RecordCounts(root.required("singles").asLong(), root.required("fields").asLong()),
           files,
-          IdentityFile.ownerIn(root),
-          finalized);
+          IdentityFile.ownerIn(root));
     } catch (IOException | IllegalArgumentException | DateTimeException e) {
       throw BackupException.invalid("the manifest cannot be read: " + e.getMessage());
     }

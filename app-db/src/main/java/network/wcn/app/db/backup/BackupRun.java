@@ -160,7 +160,7 @@ final class BackupRun {
       requireRoom(database, store.copyBytes(), "the temporary copy for a backup");
       progress.begin("Taking a snapshot", 0);
       store.copyTo(copy);
-      ReleaseMark.copy(database, copy);
+      ReleaseMark.set(copy);
       store.origin().copyTo(copy);
       progress.begin("Checking the records", ShardId.COUNT);
       RecordCounts counts = RecordCounts.of(engine.examine(copy), pace, this::onRecordChecked);
@@ -175,8 +175,7 @@ final class BackupRun {
           .write(
               copy,
               BackupManifest.of(engine, row.createdAt(), counts)
-                  .withOwner(new IdentityFile(database).owner())
-                  .withFinalized(ReleaseMark.of(copy)),
+                  .withOwner(new IdentityFile(database).owner()),
               partial);
       long size = Files.size(partial);
       Files.move(partial, backupDirectory.pathOf(row), StandardCopyOption.ATOMIC_MOVE);

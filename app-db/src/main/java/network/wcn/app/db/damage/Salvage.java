@@ -139,7 +139,7 @@ public final class Salvage {
     }
     FileTree.sync(reportIn(directory));
     MissingShardsFile.mark(directory);
-    ReleaseMark.copy(database, directory);
+    ReleaseMark.set(directory);
     return report;
   }
 

@@ -152,8 +152,8 @@ public final class SelfRepair implements AutoCloseable {
                   + settings.directory().toAbsolutePath());
       case TOO_FEW_SOURCES ->
           Optional.of(
-              "a rebuild could not finish, because too many replicas run the reference or a release"
-                  + " before 0.6.0: see docs/deploy/mixed-networks.md#damaged-files");
+              "a rebuild could not finish, because too many replicas run the reference:"
+                  + " see docs/deploy/mixed-networks.md#damaged-files");
       case WAIT_FOR_REPLICAS ->
           Optional.of("the repair starts when all other operators are running");
       case REPAIR -> spaceShortage();

@@ -14,7 +14,6 @@ import network.wcn.app.db.health.StoreHealth;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.service.gc.GcService;
-import network.wcn.app.db.service.gc.MapSweeper;
 import network.wcn.app.db.service.metrics.DatabaseMetricsService;
 import network.wcn.app.db.service.metrics.StorageAccounting;
 import network.wcn.app.db.service.request.GuardedService;
@@ -63,8 +62,6 @@ interface DatabaseParts {
   StorageAccounting accounting();
 
   GroupCommitter committer();
-
-  MapSweeper mapSweeper();
 
   Administration administration();
 

@@ -132,7 +132,6 @@ public final class DatabaseServer {
     ReaderThreads readers = parts.readers();
     parts.accounting().start();
     GroupCommitter committer = parts.committer();
-    parts.mapSweeper().start();
     livenessCheck.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
     exportGauges(parts.store());
@@ -148,7 +147,6 @@ public final class DatabaseServer {
         () -> finalized.releases().finalized().map(Release::number).orElse(0));
     space = Optional.of(parts.store().space());
     missing = Optional.of(parts.store().missing());
-    finalized.restoreMark();
     metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
     parts.gc().tick();
     parts.gc().exportTo(metrics);

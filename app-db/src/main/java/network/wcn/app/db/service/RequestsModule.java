@@ -111,7 +111,7 @@ final class RequestsModule {
         new LocalDatabase(store, directory, records -> committer.submitAll(records).join()),
         address -> new RemoteDatabase(transport, address, clock, ticker),
         origin::add,
-        finalized::ofNetwork,
+        finalized::isNative,
         LiveSwitch.Settings.of(DatabaseService.TIME_LIMIT),
         clock);
   }
@@ -171,7 +171,7 @@ final class RequestsModule {
         completeness::report,
         completeness,
         completeness,
-        finalized::ofNetwork);
+        finalized::isNative);
   }
 
   @Provides

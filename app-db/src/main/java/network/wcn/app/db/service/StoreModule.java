@@ -16,10 +16,8 @@ import network.wcn.app.db.backup.Backups;
 import network.wcn.app.db.damage.Scrubber;
 import network.wcn.app.db.damage.SelfRepair;
 import network.wcn.app.db.health.StoreHealth;
-import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.service.gc.GcService;
-import network.wcn.app.db.service.gc.MapSweeper;
 import network.wcn.app.db.service.metrics.StorageAccounting;
 import network.wcn.app.db.service.request.InstanceGuard;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
@@ -169,18 +167,5 @@ abstract class StoreModule {
       RestorableStore store, WallClock clock, Ticker ticker, Lifecycle lifecycle) {
     return lifecycle.closing(
         "usage scan", new StorageAccounting(store, store.missing()::missingShards, clock, ticker));
-  }
-
-  @Provides
-  @Singleton
-  static MapSweeper mapSweeper(
-      RestorableStore store,
-      GroupCommitter committer,
-      Ticker ticker,
-      Metrics metrics,
-      Lifecycle lifecycle) {
-    return lifecycle.closing(
-        "map sweeper",
-        new MapSweeper(store, merges -> committer.submitAll(merges).join(), ticker, metrics));
   }
 }

@@ -3,7 +3,6 @@ package network.wcn.app.db.shell;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import network.wcn.app.base.command.Output;
-import network.wcn.app.db.service.gc.MapSweeper;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
@@ -65,8 +64,6 @@ final class CompactCommand implements Runnable {
     if (mayLoseWrites && store.missing().replica().dataPhase() != ReplicaPhase.NEW) {
       store.missing().markIncomplete();
     }
-    // Fields may still have a TTL that a header of format 1 has replaced.
-    MapSweeper.sweepAll(store);
     GcFile.save(directory, state);
     cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()), wasIncomplete);
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();

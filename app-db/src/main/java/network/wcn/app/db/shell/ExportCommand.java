@@ -64,7 +64,7 @@ final class ExportCommand extends CopyCommand {
     database.requireDatabase();
     try (RestorableStore store = open(database, "Name a running database with --from")) {
       LiveSwitch.requireAllowed(
-          new FinalizedFile(database.directory(), ReleaseFence.OWN).ofNetwork());
+          new FinalizedFile(database.directory(), ReleaseFence.OWN).isNative());
       LocalDatabase source = new LocalDatabase(store, database.directory());
       source.requireComplete();
       copy(source, target);

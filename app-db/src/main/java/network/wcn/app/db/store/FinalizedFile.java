@@ -11,17 +11,15 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.lifecycle.TooOldException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.release.ServerReleases;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists the finalized release, which determines the storage formats that a database may write.
- * The file {@code FINALIZED} holds JSON such as {@code {"format":1,"release":"0.7.0"}}. Earlier
- * releases have to read the file, so fields may be added but none may change. The field {@code
- * network} is the release that the whole network has finalized, and not only this operator. The
- * directory also gets a {@link ReleaseMark}. Thread-safe.
+ * Persists the release that the network has finalized, as this database's nodes report it. The file
+ * {@code FINALIZED} holds JSON such as {@code {"format":1,"release":"0.9.0","network":"0.9.0"}}.
+ * Only {@code network} is read: earlier releases let one operator raise {@code release}.
+ * Thread-safe.
  */
 public final class FinalizedFile {
   private static final String NAME = "FINALIZED";
@@ -31,7 +29,6 @@ public final class FinalizedFile {
 
   private final Path directory;
   private volatile ServerReleases releases;
-  private volatile Optional<Release> ofNetwork;
 
   /**
    * Reads the file. Call this before the engine opens the directory.
@@ -40,28 +37,22 @@ public final class FinalizedFile {
    */
   public FinalizedFile(Path directory, Release installed) {
     this.directory = directory;
-    Optional<Saved> saved = read(directory.resolve(NAME));
-    this.releases = requireNotTooOld(new ServerReleases(installed, saved.map(Saved::release)));
-    this.ofNetwork = saved.flatMap(Saved::ofNetwork);
+    this.releases = requireNotTooOld(new ServerReleases(installed, read(directory.resolve(NAME))));
   }
 
-  private record Saved(Release release, Optional<Release> ofNetwork) {}
-
-  private static Optional<Saved> read(Path file) {
+  private static Optional<Release> read(Path file) {
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     try {
-      JsonNode json = JSON.readTree(file.toFile());
-      return Optional.of(
-          new Saved(
-              Release.parse(json.required("release").asText()),
-              Optional.ofNullable(json.get("network")).map(JsonNode::asText).map(Release::parse)));
+      return Optional.ofNullable(JSON.readTree(file.toFile()).get("network"))
+          .map(JsonNode::asText)
+          .map(Release::parse);
     } catch (IOException | IllegalArgumentException e) {
       log.atWarn()
           .addKeyValue("file", file)
           .addKeyValue("reason", InputException.causeOf(e))
-          .log("Could not read the finalized release. In a mixed network, run wcn node finalize");
+          .log("Could not read the finalized release; the nodes will report it again");
       return Optional.empty();
     }
   }
@@ -77,39 +68,9 @@ public final class FinalizedFile {
     return releases;
   }
 
-  /**
-   * Returns the release that the whole network has finalized, as this database's nodes report it.
-   */
-  public Optional<Release> ofNetwork() {
-    return ofNetwork;
-  }
-
-  /** Returns whether {@link #adoptFromNetwork} would change anything. */
-  public boolean isNewToNetwork(Release release) {
-    return ofNetwork.map(known -> known.isBefore(release)).orElse(true);
-  }
-
-  /** Like {@link #finalizeAt}, for a release that the whole network has finalized. */
-  public synchronized void adoptFromNetwork(Release release) {
-    if (isNewToNetwork(release)) {
-      save(releases.finalizing(release), Optional.of(release));
-    }
-  }
-
-  /** Marks the open directory again, in case its FORMAT file was put back from an older copy. */
-  public synchronized void restoreMark() {
-    try {
-      mark(releases);
-    } catch (IOException e) {
-      log.atWarn().setCause(e).log("Could not mark the directory as finalized");
-    }
-  }
-
-  private void mark(ServerReleases next) throws IOException {
-    Optional<Release> mark = new ReleaseFence(next.finalized()).mark();
-    if (mark.isPresent()) {
-      ReleaseMark.raise(directory, mark.get());
-    }
+  /** Returns whether {@link #adopt} would change anything. */
+  public boolean isNew(Release release) {
+    return !releases.finalizing(release).equals(releases);
   }
 
   /**
@@ -117,28 +78,22 @@ public final class FinalizedFile {
    *
    * @throws TooOldException if this server runs an earlier release; nothing is saved then
    */
-  public synchronized void finalizeAt(Release release) {
-    ServerReleases next = releases.finalizing(release);
-    if (!next.equals(releases)) {
-      save(next, ofNetwork);
+  public synchronized void adopt(Release release) {
+    if (!isNew(release)) {
+      return;
+    }
+    ServerReleases next = requireNotTooOld(releases.finalizing(release));
+    String text = release.toString();
+    ObjectNode json =
+        JSON.createObjectNode().put("format", FORMAT).put("release", text).put("network", text);
+    if (new StateFile(directory, NAME).trySave(Bytes.utf8(json + "\n"))) {
+      releases = next;
+      log.atInfo().addKeyValue("release", text).log("The release is finalized");
     }
   }
 
-  private void save(ServerReleases next, Optional<Release> nextOfNetwork) {
-    requireNotTooOld(next);
-    String finalized = next.finalized().orElseThrow().toString();
-    ObjectNode json = JSON.createObjectNode().put("format", FORMAT).put("release", finalized);
-    nextOfNetwork.ifPresent(release -> json.put("network", release.toString()));
-    try {
-      mark(next);
-    } catch (IOException e) {
-      log.atDebug().setCause(e).log("Could not mark the directory as finalized");
-      return;
-    }
-    if (new StateFile(directory, NAME).trySave(Bytes.utf8(json + "\n"))) {
-      releases = next;
-      ofNetwork = nextOfNetwork;
-      log.atInfo().addKeyValue("release", finalized).log("The release is finalized");
-    }
+  /** Returns whether the network is known to be in native mode. */
+  public boolean isNative() {
+    return releases.finalized().isPresent();
   }
 }

@@ -44,7 +44,7 @@ public final class IdentityFile {
 
   /**
    * The format version of the JSON field {@code witnessed}, which holds the operators' saved
-   * heartbeats. Release 0.4.0 ignores that field.
+   * heartbeats.
    */
   private static final int WITNESSED_FORMAT = 1;
 

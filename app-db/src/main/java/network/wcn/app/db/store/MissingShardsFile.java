@@ -64,18 +64,18 @@ public final class MissingShardsFile {
   /**
    * Reads the files in {@code directory}. That does not count as using the database.
    *
-   * @param legacyLastUse when the database was last in use, in Unix seconds, if it holds records
+   * @param firstReleaseUse when the database was last in use, in Unix seconds, if it holds records
    *     and {@link #existsIn} is false
    */
-  MissingShardsFile(Path directory, WallClock clock, OptionalLong legacyLastUse) {
+  MissingShardsFile(Path directory, WallClock clock, OptionalLong firstReleaseUse) {
     this.directory = directory;
     this.clock = clock;
-    if (existsIn(directory) || (legacyLastUse.isPresent() && wasIncomplete())) {
+    if (existsIn(directory) || (firstReleaseUse.isPresent() && wasIncomplete())) {
       replica = read();
     } else {
-      long usedAt = legacyLastUse.orElse(clock.unixSeconds());
+      long usedAt = firstReleaseUse.orElse(clock.unixSeconds());
       replica =
-          legacyLastUse.isPresent()
+          firstReleaseUse.isPresent()
               ? Replica.lacking(MissingShards.NONE)
               : Replica.created(clock.unixMicros());
       // Save before the first record is written. Records without this file would look like

@@ -107,7 +107,7 @@ public final class Replacement implements AutoCloseable {
 
   /** Commits the replacement. The new database must be on stable storage. */
   public void commit() throws IOException {
-    ReleaseMark.copy(database, stagingDirectory());
+    ReleaseMark.set(stagingDirectory());
     move(stagingDirectory(), database.resolve(RESTORED + directorySuffix));
     FileTree.sync(database);
   }

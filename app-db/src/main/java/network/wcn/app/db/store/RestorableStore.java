@@ -128,7 +128,7 @@ public final class RestorableStore implements CopyableStore {
         () -> {
           listener.writing(merges);
           // Every write comes through here, whatever its source.
-          List<Merge> batch = MapLists.withEntries(merges);
+          List<Merge> batch = PurgeEntries.withEntries(merges);
           List<MergeResult> results = files.current().apply(batch);
           for (Merge merge : batch) {
             files.summaries.onStored(merge.key(), merge.incoming().header());
@@ -178,7 +178,7 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public void forget(List<PositionRange> ranges) {
-    gate.runLocked(() -> files.current().forget(MapLists.withoutLists(files.current(), ranges)));
+    gate.runLocked(() -> files.current().forget(PurgeEntries.withoutList(files.current(), ranges)));
   }
 
   /** {@inheritDoc} Holds no lock: closing the store aborts it instead of waiting for it. */

@@ -38,7 +38,7 @@ final class StoreFiles {
     // Read the time of last use first, because opening the store modifies its files.
     OptionalLong usedAt = FirstRelease.lastUseOf(directory);
     LossCheck check = checkFiles();
-    this.current = engine.open(directory);
+    this.current = open();
     this.missing =
         new MissingShardsFile(
             directory,
@@ -48,6 +48,12 @@ final class StoreFiles {
                 : OptionalLong.empty());
     this.origin = new OriginFile(directory, clock);
     resumeAfter(check);
+  }
+
+  private CopyableStore open() {
+    CopyableStore store = engine.open(directory);
+    DirectoryUpgrade.run(directory, store);
+    return store;
   }
 
   CopyableStore current() {
@@ -84,7 +90,7 @@ final class StoreFiles {
 
   private void openAgain() {
     LossCheck check = checkFiles();
-    current = engine.open(directory);
+    current = open();
     missing.reload();
     resumeAfter(check);
   }
@@ -94,7 +100,7 @@ final class StoreFiles {
     try {
       commitReplacement(restored);
       finishRestore();
-      current = engine.open(directory);
+      current = open();
       resumeAfter(LossCheck.LOST);
     } catch (RuntimeException failure) {
       undo(restored, failure);

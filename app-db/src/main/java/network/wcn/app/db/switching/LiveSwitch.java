@@ -8,11 +8,10 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import network.wcn.app.base.limit.TransferPace;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.CopyProgress;
@@ -42,7 +41,7 @@ public final class LiveSwitch implements AutoCloseable {
   private final LocalDatabase local;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
   private final Consumer<ReferenceOrigin> onImport;
-  private final Supplier<Optional<Release>> finalizedByNetwork;
+  private final BooleanSupplier isNative;
   private final Settings settings;
   private final WallClock clock;
   private final LocalTransfers localTransfers = new LocalTransfers();
@@ -98,10 +97,10 @@ public final class LiveSwitch implements AutoCloseable {
       LocalDatabase local,
       Function<DatabaseAddress, RemoteDatabase> dialer,
       Consumer<ReferenceOrigin> onImport,
-      Supplier<Optional<Release>> finalizedByNetwork,
+      BooleanSupplier isNative,
       Settings settings,
       WallClock clock) {
-    this.finalizedByNetwork = finalizedByNetwork;
+    this.isNative = isNative;
     this.directory = directory;
     this.local = local;
     this.dialer = dialer;
@@ -189,16 +188,17 @@ public final class LiveSwitch implements AutoCloseable {
     return new CopyException(CopyException.Kind.WRONG_STEP, why);
   }
 
-  /** Refuses a copy if the whole network has {@code finalized} a release. */
-  public static void requireAllowed(Optional<Release> finalized) {
-    Optional<String> refusal = new ReleaseFence(finalized).refusalOfSwitch();
-    if (refusal.isPresent()) {
-      throw new CopyException(CopyException.Kind.REFUSED, refusal.get());
+  /**
+   * Refuses a copy in native mode. The reference misreads its records, and a copy lacks tombstones.
+   */
+  public static void requireAllowed(boolean isNative) {
+    if (isNative) {
+      throw new CopyException(CopyException.Kind.REFUSED, ReleaseFence.NO_SWITCH);
     }
   }
 
   private void prepare(Direction direction, String address) {
-    requireAllowed(finalizedByNetwork.get());
+    requireAllowed(isNative.getAsBoolean());
     Session before = session;
     SwitchState prepared = new SwitchState(direction, Phase.PREPARED);
     Optional<SwitchState> underWay =
@@ -252,7 +252,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (prepared.phase() != Phase.PREPARED) {
       return;
     }
-    requireAllowed(finalizedByNetwork.get());
+    requireAllowed(isNative.getAsBoolean());
     copyEnded.join();
     if (prepared.file().isImport()) {
       local.clear();
@@ -333,7 +333,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (!copying.equals(session)) {
       throw new CancellationException("the copy was cancelled");
     }
-    requireAllowed(finalizedByNetwork.get());
+    requireAllowed(isNative.getAsBoolean());
     // Verification can miss data lost during the copy (a lost deletion, or a loss in
     // shards that were already compared), so abort on any loss.
     if (copying.file().isImport() && copying.file().missingSince() != local.missingSince()) {

@@ -47,7 +47,6 @@ class BackupFormatTest {
           "0.1.0",
           new RecordCounts(3, 4),
           List.of(),
-          Optional.empty(),
           Optional.empty());
 
   private static byte @Nullable [] encrypted;

@@ -18,8 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import network.wcn.app.db.store.FinalizedFile;
-import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.keyspace.ShardSet;
@@ -381,25 +379,23 @@ class RestoreIT extends BackupFixture {
   }
 
   @Test
-  void theMarkOfAFinalizedDirectoryIsInItsBackupsAndSurvivesARestore() throws IOException {
+  void earlierReleasesRefuseADirectoryItsBackupAndItsRestore() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
+      String mark = "(needs release " + ReleaseFence.OWN + " or later)";
+      assertThat(shop.database.resolve("FORMAT")).content().contains(mark);
       Backups backups = shop.backups();
       shop.fill(10, "old", 1);
-      BackupRow unmarked = backups.backUp(shop.store);
-      new FinalizedFile(shop.database, ReleaseFence.OWN).finalizeAt(ReleaseFence.OWN);
-      shop.clockSeconds.incrementAndGet();
-      BackupRow marked = backups.backUp(shop.store);
-
+      BackupRow backup = backups.backUp(shop.store);
       Path unpacked = Files.createDirectory(directory.resolve("unpacked"));
+
       BackupManifest manifest =
           new DatabaseBackupReader(List.of())
-              .extract(shop.dumpDirectory.resolve(marked.fileName()), unpacked);
-      backups.restore(Optional.of(shop.store), nameOf(unmarked));
+              .extract(shop.dumpDirectory.resolve(backup.fileName()), unpacked);
+      backups.restore(Optional.of(shop.store), nameOf(backup));
 
-      assertThat(manifest.encode().toUtf8()).contains("\"format\":2");
-      assertThat(ReleaseMark.of(unpacked)).contains(ReleaseFence.OWN);
-      assertThat(ReleaseMark.of(shop.database)).contains(ReleaseFence.OWN);
-      assertEquals("old", shop.valueOf(3));
+      assertThat(manifest.encode().toUtf8()).contains("\"finalized\":\"" + ReleaseFence.OWN);
+      assertThat(unpacked.resolve("FORMAT")).content().contains(mark);
+      assertThat(shop.database.resolve("FORMAT")).content().contains(mark);
     }
   }
 }

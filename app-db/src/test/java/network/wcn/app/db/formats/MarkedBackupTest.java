@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.List;
 import network.wcn.app.db.backup.BackupManifest;
 import network.wcn.app.db.backup.DatabaseBackupReader;
-import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.domain.release.Release;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.tck.storage.StoreAssertions;
@@ -21,14 +20,13 @@ class MarkedBackupTest {
 
   @Test
   void itKeepsItsRecordsAndItsMark(@TempDir Path directory) throws IOException {
-    BackupManifest manifest = new DatabaseBackupReader(List.of()).extract(BACKUP, directory);
+    BackupManifest _ = new DatabaseBackupReader(List.of()).extract(BACKUP, directory);
 
-    assertThat(manifest.finalized()).contains(FINALIZED);
     try (CopyableStore store = FormatFixtures.engines().getFirst().open(directory)) {
       assertThat(StoreAssertions.recordsOf(store))
           .map(row -> row.record().payload().toUtf8())
           .contains("hello");
     }
-    assertThat(ReleaseMark.of(directory)).contains(FINALIZED);
+    assertThat(directory.resolve("FORMAT")).content().contains("needs release " + FINALIZED);
   }
 }

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.upgrade.RangeWrites;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
 import network.wcn.port.storage.Merge;
@@ -192,13 +194,20 @@ class DatabaseCommandIT {
     Expiration old = Expiration.ofDefault(TestDatabase.NOON + 60);
     RecordVersion written = new RecordVersion(TestDatabase.NOON * 1_000_000);
     RecordVersion later = new RecordVersion(written.micros() + 1);
-    var persist = Optional.of(new MapHeader.TtlChange(later, Expiration.NEVER, later, old));
-    MapHeader header = new MapHeader(false, Expiration.NEVER, RecordVersion.NONE, persist);
+    // A header of format 1 whose TTL change, at the version "later", removes the TTL.
+    ByteBuffer form =
+        ByteBuffer.allocate(56).put((byte) 1).put((byte) 2).putLong(Expiration.NEVER.unixSeconds());
+    form.putLong(20, later.micros())
+        .putLong(28, Expiration.NEVER.unixSeconds())
+        .putLong(38, later.micros());
+    StoredRecord header = StoredRecord.value(Bytes.wrap(form.array()), Expiration.NEVER, later);
     try (TestDatabase shop = new TestDatabase(directory)) {
       shop.store.apply(
           List.of(
               new Merge(field, StoredRecord.value(Bytes.utf8("v"), old, written)),
-              new Merge(MapHeader.keyOf(map), header.toRecord(later))));
+              new Merge(MapHeader.keyOf(map), header)));
+      RangeWrites.entriesFor(MapHeader.keyOf(map), header)
+          .forEach((key, entry) -> shop.store.apply(List.of(new Merge(key, entry))));
     }
 
     assertEquals(ExitStatus.DONE, run("compact", "--trust-clock"), err::toString);

@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.wcn.app.base.lifecycle.TooOldException;
 import network.wcn.domain.release.Release;
-import network.wcn.port.storage.engine.StoreDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,24 +21,23 @@ class FinalizedFileTest {
 
   @BeforeEach
   void makeADatabase() throws IOException {
-    Files.writeString(directory.resolve(StoreDirectory.FORMAT_FILE), "rocksdb 1\n");
+    Files.writeString(directory.resolve("FORMAT"), "rocksdb 2\n");
   }
 
   @Test
-  void format1IsWrittenAndOpensInALaterRelease() {
-    new FinalizedFile(directory, OLD).finalizeAt(OLD);
+  void aReleaseThatOneOperatorHasFinalizedIsNotTheNetworks() throws IOException {
+    Files.copy(FORMAT_1, directory.resolve("FINALIZED"));
 
-    assertThat(directory.resolve("FINALIZED")).hasSameBinaryContentAs(FORMAT_1);
-    assertThat(new FinalizedFile(directory, NEW).releases().finalized()).contains(OLD);
+    assertThat(new FinalizedFile(directory, NEW).isNative()).isFalse();
   }
 
   @Test
-  void aDatabaseCanBeDowngradedUntilItIsFinalized() {
+  void aServerBeforeTheFinalizedReleaseDoesNotStart() {
     FinalizedFile upgraded = new FinalizedFile(directory, NEW);
-    upgraded.finalizeAt(OLD);
+    upgraded.adopt(OLD);
     assertThat(new FinalizedFile(directory, OLD).releases().isTooOld()).isFalse();
 
-    upgraded.finalizeAt(NEW);
+    upgraded.adopt(NEW);
 
     assertThatThrownBy(() -> new FinalizedFile(directory, OLD))
         .isInstanceOf(TooOldException.class)
@@ -49,16 +47,16 @@ class FinalizedFileTest {
   @Test
   void anOutdatedClusterViewDoesNotUndoIt() {
     FinalizedFile file = new FinalizedFile(directory, NEW);
-    file.finalizeAt(NEW);
+    file.adopt(NEW);
 
-    file.finalizeAt(OLD);
+    file.adopt(OLD);
 
     assertThat(new FinalizedFile(directory, NEW).releases().finalized()).contains(NEW);
   }
 
   @Test
   void aReleaseAfterTheInstalledOneIsNotSaved() {
-    assertThatThrownBy(() -> new FinalizedFile(directory, OLD).finalizeAt(NEW))
+    assertThatThrownBy(() -> new FinalizedFile(directory, OLD).adopt(NEW))
         .isInstanceOf(TooOldException.class);
 
     assertThat(directory.resolve("FINALIZED")).doesNotExist();
@@ -68,41 +66,8 @@ class FinalizedFileTest {
   void aDamagedFileIsWrittenAgain() throws IOException {
     Files.writeString(directory.resolve("FINALIZED"), "{\"format\":1,\"rel");
 
-    new FinalizedFile(directory, OLD).finalizeAt(OLD);
+    new FinalizedFile(directory, OLD).adopt(OLD);
 
-    assertThat(directory.resolve("FINALIZED")).hasSameBinaryContentAs(FORMAT_1);
-  }
-
-  @Test
-  void theDirectoryIsMarkedOnceNoReleaseThatRefusesMarksMayOpenIt() {
-    FinalizedFile file = new FinalizedFile(directory, NEW);
-
-    file.finalizeAt(OLD);
-    assertThat(directory.resolve("FORMAT")).hasContent("rocksdb 1");
-    file.finalizeAt(NEW);
-    assertThat(directory.resolve("FORMAT")).hasContent("rocksdb 1 (needs release 0.8.0 or later)");
-  }
-
-  @Test
-  void aMarkThatWasLostIsRestored() throws IOException {
-    new FinalizedFile(directory, NEW).finalizeAt(NEW);
-    makeADatabase();
-
-    new FinalizedFile(directory, NEW).restoreMark();
-
-    assertThat(ReleaseMark.of(directory)).contains(NEW);
-  }
-
-  @Test
-  void theNetworksReleaseIsKeptApartFromTheOperators() {
-    FinalizedFile file = new FinalizedFile(directory, NEW);
-    file.finalizeAt(NEW);
-    assertThat(file.ofNetwork()).isEmpty();
-
-    file.adoptFromNetwork(OLD);
-
-    FinalizedFile reopened = new FinalizedFile(directory, NEW);
-    assertThat(reopened.ofNetwork()).contains(OLD);
-    assertThat(reopened.releases().finalized()).contains(NEW);
+    assertThat(new FinalizedFile(directory, NEW).releases().finalized()).contains(OLD);
   }
 }

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.storage.engine.StoreFormat;
 import org.junit.jupiter.api.Test;
@@ -37,9 +35,9 @@ class ReleaseMarkTest {
   void theMarkOfALaterReleaseIsNeverLoweredAndKeepsThisOneOut() throws IOException {
     open(1);
 
-    ReleaseMark.raise(directory, new Release(99, 0, 0));
-    ReleaseMark.raise(directory, ReleaseFence.OWN);
+    Files.writeString(directory.resolve("FORMAT"), "test 1 (needs release 99.0.0 or later)\n");
+    ReleaseMark.set(directory);
 
-    assertThatThrownBy(() -> open(1)).hasMessageContaining("is finalized at release 99.0.0");
+    assertThatThrownBy(() -> open(1)).hasMessageContaining("needs release 99.0.0");
   }
 }

@@ -83,7 +83,7 @@ class LiveSwitchIT {
             new LocalDatabase(store, directory),
             address -> new RemoteDatabase(transport, address, WallClock.system(), Ticker.system()),
             imported -> origin = imported,
-            () -> finalized,
+            () -> finalized.isPresent(),
             new LiveSwitch.Settings(8_192, Duration.ofMillis(1), Duration.ZERO),
             WallClock.system());
     started.resume();

@@ -14,6 +14,7 @@ import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.instance.HeartbeatExchange;
 import network.wcn.app.node.service.instance.ListedAddressGuard;
 import network.wcn.app.node.service.instance.OwnershipCheckSender;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
 import network.wcn.app.node.service.membership.DisputedNodes;
@@ -22,14 +23,12 @@ import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.OwnOperator;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.app.node.service.release.OldPeerFence;
-import network.wcn.app.node.service.release.ReleaseInquiry;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.peers.PeerConnectionPolicy;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.rpc.RpcTransport;
-import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 
@@ -77,20 +76,8 @@ abstract class ClusterModule {
 
   @Provides
   @Singleton
-  static OldPeerFence fence(
-      PeerId self,
-      RpcTransport transport,
-      NodeInspector inspector,
-      ViewSource views,
-      Ticker ticker,
-      PrometheusMetrics metrics) {
-    return new OldPeerFence(
-        self,
-        transport,
-        new ReleaseInquiry(inspector, views),
-        task -> Thread.ofVirtual().name("release-inquiry").start(FatalErrors.reporting(task)),
-        ticker,
-        metrics);
+  static OldPeerFence fence(RpcTransport transport, PrometheusMetrics metrics) {
+    return new OldPeerFence(transport, metrics);
   }
 
   @Provides
@@ -144,10 +131,13 @@ abstract class ClusterModule {
       Lifecycle lifecycle,
       RpcTransport transport,
       ClusterTracker tracker,
-      ClusterLinks links) {
+      ClusterLinks links,
+      ClockCheck clockCheck,
+      WallClock clock) {
     return lifecycle.closing(
         "heartbeats",
-        new HeartbeatExchange(tracker, links, transport, addresses, settings, ticker));
+        new HeartbeatExchange(
+            tracker, links, transport, addresses, settings, clockCheck, clock, ticker));
   }
 
   @Provides

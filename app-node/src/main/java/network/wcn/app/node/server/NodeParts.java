@@ -8,7 +8,6 @@ import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.auth.AuthService;
-import network.wcn.app.node.service.coordination.AntiEntropy;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.DirectService;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
@@ -35,6 +34,7 @@ import network.wcn.app.node.service.status.PathsPage;
 import network.wcn.app.node.service.status.RegionGauges;
 import network.wcn.app.node.service.status.SharedSignerWarning;
 import network.wcn.app.node.service.status.StatusPage;
+import network.wcn.app.node.service.transfer.MapConverter;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.service.usage.UsageService;
 import network.wcn.port.cluster.ClusterContract;
@@ -77,9 +77,9 @@ interface NodeParts {
 
   MigrationService migration();
 
-  AntiEntropy antiEntropy();
-
   MapPurger mapPurger();
+
+  MapConverter mapConverter();
 
   RepairService repair();
 

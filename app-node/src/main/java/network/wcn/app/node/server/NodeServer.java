@@ -112,8 +112,8 @@ public final class NodeServer {
     new RebuildWaitGauges(parts.tracker(), () -> migration.progress().status().awaited(), metrics)
         .start(parts.timer());
     parts.maintenance().start(parts.timer());
-    parts.antiEntropy().start();
     parts.mapPurger().start();
+    parts.mapConverter().start();
     parts.usage().start();
   }
 

@@ -14,7 +14,6 @@ import network.wcn.app.node.service.NodeAdapters;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.auth.ClientAccess;
 import network.wcn.app.node.service.auth.ClientList;
-import network.wcn.app.node.service.coordination.AntiEntropy;
 import network.wcn.app.node.service.coordination.CoordinatorService;
 import network.wcn.app.node.service.coordination.Forwarder;
 import network.wcn.app.node.service.coordination.ForwardingLinks;
@@ -33,6 +32,7 @@ import network.wcn.app.node.service.repair.MissedWriteExchange;
 import network.wcn.app.node.service.repair.RepairRelay;
 import network.wcn.app.node.service.repair.RepairService;
 import network.wcn.app.node.service.transfer.DataRelay;
+import network.wcn.app.node.service.transfer.MapConverter;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.service.transfer.TransferTimeouts;
 import network.wcn.app.node.settings.NodeSettings;
@@ -83,18 +83,15 @@ abstract class ServicesModule {
       WallClock clock,
       Ticker ticker,
       DatabaseLinks database,
-      ClockCheck clockCheck,
       Timer timer,
       ClusterTracker tracker,
       OwnOperator operator) {
-
     return new DataRelay(
         tracker,
         operator::slotIn,
         database.bulk(),
         pace,
         clock,
-        clockCheck,
         timeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, timer, ticker),
         ticker);
   }
@@ -180,27 +177,25 @@ abstract class ServicesModule {
 
   @Provides
   @Singleton
-  static AntiEntropy antiEntropy(
+  static MapConverter mapConverter(
       PrometheusMetrics metrics,
       WallClock clock,
       Ticker ticker,
-      PeerId self,
       Lifecycle lifecycle,
       Timer timer,
       ClusterTracker tracker,
-      ForwardingLinks replicas,
+      DatabaseLinks database,
+      RepairService repair,
       CoordinatorService coordinator) {
     return lifecycle.closing(
-        "anti-entropy",
-        new AntiEntropy(
-            self,
-            tracker,
-            replicas,
-            coordinator::repair,
+        "map converter",
+        new MapConverter(
+            () -> tracker.view().releases().isNative() && repair.leadsCaughtUpDatabase(),
+            database.bulk(),
+            coordinator::startConversion,
+            timeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, timer, ticker),
             clock,
             ticker,
-            LockSupport::parkNanos,
-            timeouts(AntiEntropy.TIMEOUT, timer, ticker),
             metrics));
   }
 

@@ -24,13 +24,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParentCommand;
 
-/** {@code wcn node finalize}: finalizes a release for one operator's database. */
+/** {@code wcn node finalize}: checks that one operator's database has this release. */
 @Command(
     name = "finalize",
     description = {
-      "Lets the operator's database use the storage formats of this release. This cannot be undone.",
-      "It is meant for mixed networks, whose owner cannot finalize a release. Afterwards the"
-          + " database does not start with an earlier release. The database must be running."
+      "Checks that the operator's database uses the storage formats of this release.",
+      "A database does so from its first start with a release, and afterwards does not start with an earlier one. The database must be running."
     })
 final class FinalizeCommand implements Runnable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -50,27 +49,21 @@ final class FinalizeCommand implements Runnable {
             "the database at %s cannot be reached; check that it is running and that the DATABASE_* variables point to it"
                 .formatted(database.target().address()));
       }
-      if (ask(database, new RepairRequest.GetStatus())
+      if (releasesOf(database)
           .filter(running -> !running.installed().isBefore(release))
           .isEmpty()) {
         throw new CommandException(
             "the database does not run %s or later, or is in a switch. Upgrade and restart it first"
                 .formatted(release));
       }
-      Release finalized =
-          ask(database, new RepairRequest.Finalize(release))
-              .flatMap(ServerReleases::finalized)
-              .filter(saved -> !saved.isBefore(release))
-              .orElseThrow(() ->
-                  new CommandException("the database could not save the change; check its disk"));
       output.answer(
-          "The database is finalized at " + finalized + ".",
-          new JsonObject().put("finalized", finalized));
+          "The database is finalized at " + release + ".",
+          new JsonObject().put("finalized", release));
     }
   }
 
-  private static Optional<ServerReleases> ask(RpcLink database, RepairRequest request) {
-    return switch (RepairCalls.ask(database, request, Ticker.system())) {
+  private static Optional<ServerReleases> releasesOf(RpcLink database) {
+    return switch (RepairCalls.ask(database, new RepairRequest.GetStatus(), Ticker.system())) {
       case RepairReply.Status status -> status.releases();
       case RepairReply.Failed(String reason) ->
           throw new CommandException("the database failed: " + Printable.line(reason));

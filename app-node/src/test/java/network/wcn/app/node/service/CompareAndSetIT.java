@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.client.Change;
 import network.wcn.client.ClientNode;
 import network.wcn.client.NodeProbe;
@@ -22,7 +23,6 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
-import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
@@ -111,7 +111,7 @@ class CompareAndSetIT {
             slot == 2,
             probe
                 .features(network.view().nodes(slot).getFirst(), Duration.ofMinutes(1))
-                .contains(ClusterMethod.LONG_LIFETIMES_FEATURE));
+                .contains("release-" + BuildVersion.current().release()));
       }
     }
   }

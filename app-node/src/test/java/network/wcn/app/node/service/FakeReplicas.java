@@ -2,7 +2,6 @@ package network.wcn.app.node.service;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Queue;
 import java.util.Set;
 import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.membership.OperatorLinks;
@@ -18,28 +16,22 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.LinkTarget;
-import network.wcn.port.storage.ExportCursor;
-import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.Merge;
-import network.wcn.port.storage.PositionRange;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.storage.FakeDisk;
 import network.wcn.tck.storage.FakeRecordStore;
-import network.wcn.wire.storage.ShardPageCodec;
 import network.wcn.wire.storage.StorageCodec;
 
 /**
@@ -54,7 +46,6 @@ public final class FakeReplicas implements OperatorLinks {
   private final Set<Integer> refilling = new HashSet<>();
   private final Set<Integer> readOnly = new HashSet<>();
   private final Set<Integer> failing = new HashSet<>();
-  private final Map<Integer, Runnable> beforeComparing = new HashMap<>();
   private final List<StorageRequest> asked = new ArrayList<>();
   private final List<CallOutcome> unanswered = new ArrayList<>();
 
@@ -80,11 +71,6 @@ public final class FakeReplicas implements OperatorLinks {
   /** Lets the replica of {@code slot} fail writes only. */
   public void failWrites(int slot) {
     readOnly.add(slot);
-  }
-
-  /** Does something whenever the replica of {@code slot} is asked to compare a shard. */
-  public void beforeComparing(int slot, Runnable action) {
-    beforeComparing.put(slot, action);
   }
 
   public List<StorageRequest> asked() {
@@ -134,51 +120,9 @@ public final class FakeReplicas implements OperatorLinks {
 
       @Override
       public FrameStream open(RpcMethod method, Deadline deadline) {
-        beforeComparing.getOrDefault(slot, () -> {}).run();
-        return new ComparedStore(store(slot));
+        throw new LinkException(LinkException.Kind.NOT_CONNECTED, "no stream is expected");
       }
     };
-  }
-
-  /** A call that compares shards. */
-  private static final class ComparedStore implements FrameStream {
-    private final FakeRecordStore store;
-    private final Queue<Bytes> answers = new ArrayDeque<>();
-
-    ComparedStore(FakeRecordStore store) {
-      this.store = store;
-    }
-
-    @Override
-    public void send(Bytes frame) {
-      ShardPage.Request request = ShardPageCodec.decodeRequest(frame);
-      ShardPage.Builder page = new ShardPage.Builder(request);
-      ShardId shard = request.shard();
-      try (ExportCursor cursor =
-          store.export(new PositionRange(shard.firstPosition(), shard.lastPosition()))) {
-        Optional<ExportedRecord> next = cursor.next();
-        while (next.isPresent() && page.add(next.get().key(), next.get().record())) {
-          next = cursor.next();
-        }
-      }
-      answers.add(ShardPageCodec.encodePage(page.build()));
-    }
-
-    @Override
-    public Optional<Bytes> receive() {
-      return Optional.ofNullable(answers.poll());
-    }
-
-    @Override
-    public boolean canSend() {
-      return true;
-    }
-
-    @Override
-    public void finish() {}
-
-    @Override
-    public void close() {}
   }
 
   private static StorageResponse answer(

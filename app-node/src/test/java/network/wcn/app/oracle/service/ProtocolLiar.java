@@ -153,8 +153,7 @@ final class ProtocolLiar implements AutoCloseable {
           && send(
               link,
               StorageMethod.HEARTBEATS,
-              InstanceCodec.encodeRequest(
-                  new HeartbeatRequest(madeUp(own), Optional.of(madeUp(victim)))));
+              InstanceCodec.encodeRequest(new HeartbeatRequest(madeUp(own), madeUp(victim))));
     }
   }
 

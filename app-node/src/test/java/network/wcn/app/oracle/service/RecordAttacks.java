@@ -19,6 +19,7 @@ import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -67,7 +68,10 @@ public final class RecordAttacks {
     Bytes greater = write.value().concat(Bytes.utf8("!"));
     MapKey map = new MapKey(key.namespace(), key.key());
     StoredRecord cleared =
-        new MapHeader(/* isSet= */ false, Expiration.NEVER, later, Optional.empty())
+        new MapState(
+                new MapHeader(/* isSet= */ false, Expiration.NEVER, later),
+                Optional.empty(),
+                MapState.Purge.PENDING)
             .toRecord(later);
 
     List<ReplicaRequest> attacks = new ArrayList<>();
@@ -121,7 +125,7 @@ public final class RecordAttacks {
             new UpdateId(1, 1, version),
             new Turn(version, 0));
     return List.of(
-        new ReplicaRequest.DecideKey(update, version.unixSeconds(), /* hasHeaderTtls= */ true),
+        new ReplicaRequest.DecideKey(update, version.unixSeconds()),
         new ReplicaRequest.PrepareKey(
             selection, KeyLog.ballotFrom(version), RequestTrailer.Detail.FULL, unixMillis));
   }

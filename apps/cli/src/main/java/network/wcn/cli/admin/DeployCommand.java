@@ -47,6 +47,7 @@ import network.wcn.port.cluster.ContractRefusedException;
 import network.wcn.port.cluster.DeploymentCost;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,10 +127,19 @@ final class DeployCommand implements Runnable {
       OperatorId address =
           contract.send(chain.account(), () -> chain.deploy(genesis, contract.output()::note));
       contract.output().printText("Deployed!\nSmart-contract address: " + address);
+      contract
+          .output()
+          .note(
+              "The network is in compatible mode, so the reference may be a member. To switch to native mode, which atomic keys need, start all nodes and run: wcn admin release finalize");
       if (initialLayout instanceof Placement) {
         migrateToPlacement(address, initialLayout);
       }
-      contract.finish(preview.put("contract_address", address), "done", "Done.");
+      contract.finish(
+          preview
+              .put("contract_address", address)
+              .put("mode", ReleaseSettings.in(initialSettings).mode()),
+          "done",
+          "Done.");
     }
   }
 

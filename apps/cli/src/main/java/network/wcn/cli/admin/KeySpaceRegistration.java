@@ -99,9 +99,9 @@ public record KeySpaceRegistration(KeySpaceEditor parent) {
 
   private void requireNoConflict(
       String name, Namespace namespace, ClusterKey parentKey, ClusterKey clusterKey) {
-    if (!ReleaseSettings.in(parent.view().settings()).hasKeySpaces()) {
+    if (!ReleaseSettings.in(parent.view().settings()).isNative()) {
       throw new CommandException(
-          "key spaces need a network that has finalized release 0.7.0, because older nodes would keep serving their namespaces");
+          "key spaces need a network in native mode, because the reference would keep serving their namespaces; finalize the release first");
     }
     if (clusterKey.equals(parentKey)) {
       throw new CommandException("a key space must be another network, with its own cluster key");
@@ -209,7 +209,8 @@ public record KeySpaceRegistration(KeySpaceEditor parent) {
       try (WcnClient client = WcnClient.builder().config(config).connect()) {
         var _ = client.records().getExp("probe");
         if (!client.records().hasAtomicKeys()) {
-          throw new CommandException("the key space's network has not finalized release 0.7.0");
+          throw new CommandException(
+              "the key space's network is in compatible mode; finalize its release first");
         }
         if (client.records().maxTtl().compareTo(parentMaxTtl) < 0) {
           throw new CommandException(

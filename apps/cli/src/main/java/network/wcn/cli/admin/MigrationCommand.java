@@ -64,8 +64,8 @@ final class MigrationCommand extends CommandGroup {
       @Option(
               names = "--despite-maintenance",
               description =
-                  "Start even if an operator holds the maintenance permit. Requires the contract,"
-                      + " or all voters, to be from wcn-java 0.5.0 or later.")
+                  "Start even if an operator holds the maintenance permit. The reference's"
+                      + " contract does not support this.")
           boolean ignoresMaintenance,
       @Option(
               names = "--clients-upgraded",

@@ -9,12 +9,12 @@ import network.wcn.domain.membership.ClusterOperator;
 
 /**
  * Stops the owner from starting a placement that a listed client may not support. Clients of the
- * reference and of earlier releases would stop working.
+ * reference would stop working.
  */
 final class PlacementSupport {
   /** The warning shown before a network switches from the uniform layout to a placement. */
   static final String WARNING =
-      "nodes and clients of the reference implementation, and of wcn-java up to 0.2.0,"
+      "nodes and clients of the reference implementation"
           + " do not support placements and will stop working";
 
   private PlacementSupport() {}

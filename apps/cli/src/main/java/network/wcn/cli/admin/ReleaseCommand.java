@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 /** {@code wcn admin release}: announces and finalizes releases. */
 @Command(name = "release", description = "Announces a required release, and finalizes an upgrade.")
 final class ReleaseCommand extends CommandGroup {
-  @Command(name = "show", description = "Prints the finalized and the required release.")
+  @Command(
+      name = "show",
+      description = "Prints the mode, and the finalized and the required release.")
   void show(@Mixin ContractOptions contract) {
     contract.run(
         session -> contract.output().answer(json(ReleaseSettings.in(session.view().settings()))));
@@ -43,7 +45,7 @@ final class ReleaseCommand extends CommandGroup {
   @Command(
       name = "finalize",
       description = {
-        "Enables the formats and features of this release. This cannot be undone.",
+        "Switches the network to native mode, and keeps earlier releases out. This cannot be undone.",
         "It first checks that all nodes and databases run it. Afterwards, earlier releases and the"
             + " reference can no longer take part."
       })
@@ -70,6 +72,7 @@ final class ReleaseCommand extends CommandGroup {
 
   private static JsonObject json(NetworkReleases releases) {
     return new JsonObject()
+        .put("mode", releases.mode())
         .put("finalized", releases.finalized().map(Release::toString).orElse("none"))
         .put("required", releases.required().map(each -> each.release().toString()).orElse("none"))
         .put("required_by", releases.required().map(RequiredReleaseOptions::deadlineOf));

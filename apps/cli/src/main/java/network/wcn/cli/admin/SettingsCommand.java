@@ -44,7 +44,7 @@ final class SettingsCommand extends CommandGroup {
               converter = DurationText.Lifetime.class,
               description =
                   "Maximum TTL of a record, such as 365d; at least 30d. More than 30d requires"
-                      + " 0.5.0 or later on all servers.")
+                      + " wcn-java on all servers.")
           Optional<Duration> maxTtl) {
     contract.change(session -> {
       ContractSettings old = session.view().settings();

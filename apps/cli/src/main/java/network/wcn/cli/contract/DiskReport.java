@@ -45,7 +45,7 @@ public record DiskReport(JsonNode database) {
     return lines;
   }
 
-  /** Older releases and the reference do not report these figures. */
+  /** The reference does not report these figures. */
   private boolean hasDiskUsage() {
     return database.has("writable_bytes");
   }

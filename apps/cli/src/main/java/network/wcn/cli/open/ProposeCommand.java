@@ -119,7 +119,7 @@ final class ProposeCommand extends CommandGroup implements ProposingGroup {
   @Command(
       name = "finalize-release",
       description = {
-        "Proposes to enable the formats and features of this release. That cannot be undone.",
+        "Proposes to switch to native mode, and to keep earlier releases out. That cannot be undone.",
         "It first checks that all nodes and databases run it."
       })
   void finalizeRelease(

@@ -80,7 +80,8 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
   }
 
   /**
-   * Older nodes stop serving at a placement by themselves. All other features rely on their peers.
+   * Nodes of the reference stop serving at a placement by themselves. All other features rely on
+   * their peers.
    */
   private void requireFewSkipped(ContractView view, Set<Integer> skippedSlots) {
     if (!requirement.equals(ReleaseRequirement.PLACEMENTS)) {

@@ -4,7 +4,6 @@ import java.time.Instant;
 import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.membership.ContractView;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -19,14 +18,9 @@ import network.wcn.wire.postcard.PostcardWriter;
  */
 public record BackupHeader(ViewBackup view, OperatorId maker, Instant begunAt) {
   static final Bytes MAGIC = Bytes.utf8("WCNNET");
-  private static final int UNMARKED_FORMAT = 1;
 
-  /** The newest format. It has the same layout, but releases before 0.8.0 refuse its number. */
+  /** The newest format. Format 1 has the same layout. */
   static final int FORMAT = 2;
-
-  static int formatOf(ContractView view) {
-    return ViewBackup.markOf(view).isPresent() ? FORMAT : UNMARKED_FORMAT;
-  }
 
   Bytes encode() {
     return PostcardWriter.encode(out -> {

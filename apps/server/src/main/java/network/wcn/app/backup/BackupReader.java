@@ -6,11 +6,11 @@ import java.io.InputStream;
 import java.time.DateTimeException;
 import java.util.Optional;
 import java.util.function.Consumer;
-import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 
@@ -37,7 +37,7 @@ public final class BackupReader {
     } catch (IOException | MalformedMessageException | DateTimeException e) {
       throw damaged(e);
     }
-    Optional<Release> needed = ViewBackup.markOf(header.view().view());
+    Optional<Release> needed = ReleaseSettings.in(header.view().view().settings()).finalized();
     if (needed.filter(ReleaseFence.OWN::isBefore).isPresent()) {
       throw new IOException("it needs release " + needed.get() + " or later; upgrade wcn");
     }

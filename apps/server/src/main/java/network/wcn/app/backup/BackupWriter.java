@@ -22,7 +22,7 @@ public final class BackupWriter {
       throws IOException {
     Bytes header = new BackupHeader(view, cipher.account(), begunAt).encode();
     out.write(BackupHeader.MAGIC.unsafeArray());
-    out.write(BackupHeader.formatOf(view.view()));
+    out.write(BackupHeader.FORMAT);
     write(new DataOutputStream(out), header);
     this.records = new DataOutputStream(cipher.encrypting(out, header));
   }

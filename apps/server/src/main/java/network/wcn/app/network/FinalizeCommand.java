@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "finalize",
     description = {
-      "Ends an upgrade, and enables the formats and features of this release. This cannot be undone.",
+      "Ends an upgrade: keeps earlier releases out, and switches to native mode. This cannot be undone.",
       "It first checks that all machines run this release. Afterwards they cannot be downgraded."
     })
 final class FinalizeCommand implements Runnable {

@@ -15,7 +15,7 @@ import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeySpaceRegistry;
-import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
@@ -32,8 +32,6 @@ import network.wcn.wire.onchain.ReleaseSettings;
 record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
   static final String REMINDER =
       "If a key space was registered or removed after that time, check wcn network key-space list before you start its clients. Otherwise they may get outdated records; see docs/deploy/key-spaces.md#restoring.";
-
-  private static final Release FIRST_WITH_KEY_SPACES = new Release(0, 7, 0);
 
   /** Returns none if the view is missing, older than the backup, or of an unrelated network. */
   static LaterRegistrations find(
@@ -83,8 +81,8 @@ record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
   }
 
   /**
-   * Also finalizes the release that the registrations needed, which the backup may predate. Clients
-   * would otherwise treat the key spaces' atomic keys as separate fields.
+   * Also switches to native mode, which the registrations needed and the backup may predate.
+   * Clients would otherwise treat the key spaces' atomic keys as separate fields.
    */
   ContractView appliedTo(ContractView view) {
     if (registry.entries().isEmpty() && removed.entries().isEmpty()) {
@@ -92,7 +90,7 @@ record LaterRegistrations(KeySpaceRegistry registry, KeySpaceRegistry removed) {
     }
     ContractSettings settings =
         ReleaseSettings.appliedTo(
-            view.settings(), ReleaseSettings.in(view.settings()).finalizing(FIRST_WITH_KEY_SPACES));
+            view.settings(), ReleaseSettings.in(view.settings()).finalizing(ReleaseFence.OWN));
     return view.withSettings(
         KeySpaceSettings.appliedTo(
             settings, KeySpaceSettings.in(settings).updatedBy(removed).updatedBy(registry)));

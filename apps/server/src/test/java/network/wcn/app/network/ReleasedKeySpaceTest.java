@@ -3,10 +3,7 @@ package network.wcn.app.network;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.PlanFile;
 import network.wcn.app.network.plan.SealedPlan;
@@ -32,18 +29,9 @@ class ReleasedKeySpaceTest {
 
   @TempDir private Path directory;
 
-  private ContractView viewOfVoter() throws IOException {
-    try (Stream<Path> files = Files.walk(FIXTURE.resolve("voter"))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, directory.resolve(FIXTURE.relativize(file)));
-      }
-    }
-    return VoterDirectory.export(directory.resolve("voter")).orElseThrow().view();
-  }
-
   @Test
   void theViewHasTheOwnersPlanAndTheFinalizedRelease() throws IOException {
-    ContractView view = viewOfVoter();
+    ContractView view = ReleasedVoter.view(FIXTURE, directory);
 
     assertThat(SealedPlan.open(view, plan.owner())).contains(plan);
     assertThat(ReleaseSettings.in(view.settings()).finalized()).contains(new Release(0, 7, 0));
@@ -52,7 +40,7 @@ class ReleasedKeySpaceTest {
   @Test
   void theViewLeadsClientsToTheKeySpace() throws IOException {
     KeySpaceRegistry.Entry entry =
-        KeySpaceSettings.in(viewOfVoter().settings())
+        KeySpaceSettings.in(ReleasedVoter.view(FIXTURE, directory).settings())
             .find(Namespace.parse("0xec15ed78e17e416bc1fe5a14bf2de09795c62c58/255"))
             .orElseThrow();
 

@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.stream.Stream;
-import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.PlanFile;
@@ -36,13 +34,7 @@ class ReleasedMachineTest {
 
   @Test
   void theOwnersKeyOpensThePlanInTheVotersDirectory() throws IOException {
-    try (Stream<Path> files = Files.walk(FIXTURE.resolve("voter"))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, directory.resolve(FIXTURE.relativize(file)));
-      }
-    }
-
-    ContractView view = VoterDirectory.export(directory.resolve("voter")).orElseThrow().view();
+    ContractView view = ReleasedVoter.view(FIXTURE, directory);
 
     assertThat(SealedPlan.open(view, plan.owner())).contains(plan);
   }

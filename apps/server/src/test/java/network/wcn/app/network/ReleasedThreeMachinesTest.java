@@ -7,13 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.Stream;
-import network.wcn.adapter.raft.VoterDirectory;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.PlanFile;
 import network.wcn.app.network.plan.SealedPlan;
-import network.wcn.domain.membership.ContractView;
 import network.wcn.wire.onchain.QuotaSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,15 +27,6 @@ class ReleasedThreeMachinesTest {
 
   @TempDir private Path directory;
 
-  private ContractView viewOfVoter() throws IOException {
-    try (Stream<Path> files = Files.walk(FIXTURE.resolve("voter"))) {
-      for (Path file : files.toList()) {
-        Files.copy(file, directory.resolve(FIXTURE.relativize(file)));
-      }
-    }
-    return VoterDirectory.export(directory.resolve("voter")).orElseThrow().view();
-  }
-
   @Test
   void theOwnersFileKeepsItsCustomSettingsAndSharedNamespace() throws IOException {
     assertThat(plan.customSettingsOf(plan.machine("127.0.0.2")).entries())
@@ -50,12 +38,13 @@ class ReleasedThreeMachinesTest {
 
   @Test
   void theOwnersKeyOpensThePlanInTheVotersDirectory() throws IOException {
-    assertThat(SealedPlan.open(viewOfVoter(), plan.owner())).contains(plan);
+    assertThat(SealedPlan.open(ReleasedVoter.view(FIXTURE, directory), plan.owner()))
+        .contains(plan);
   }
 
   @Test
   void theViewHasTheNamesAndLimitsOfClients() throws IOException {
-    assertThat(QuotaSettings.in(viewOfVoter().settings()).clients())
+    assertThat(QuotaSettings.in(ReleasedVoter.view(FIXTURE, directory).settings()).clients())
         .map(each -> each.name() + " " + each.maxBytes() + " " + each.maxOperationsPerSecond())
         .containsExactlyInAnyOrder("client 0 0", "gateway 0 0", "shop 10000000 2000");
   }

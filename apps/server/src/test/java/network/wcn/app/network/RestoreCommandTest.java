@@ -219,7 +219,7 @@ class RestoreCommandTest {
 
     assertThat(result.err()).contains("stays in the key space eu");
     assertThat(KeySpaceSettings.in(savedView("again").settings())).isEqualTo(registry);
-    assertThat(ReleaseSettings.in(savedView("again").settings()).hasAtomicKeys())
+    assertThat(ReleaseSettings.in(savedView("again").settings()).isNative())
         .as("clients treat the key space's hashes as atomic keys")
         .isTrue();
   }

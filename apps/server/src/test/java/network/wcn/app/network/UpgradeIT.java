@@ -3,7 +3,6 @@ package network.wcn.app.network;
 import static network.wcn.app.network.Commands.wcn;
 import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,11 +13,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import network.wcn.app.base.command.ExitStatus;
-import network.wcn.client.ClientConfig;
-import network.wcn.client.WcnClient;
 import network.wcn.domain.release.ReleaseFence;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.AfterEach;
@@ -26,23 +23,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Upgrades and finalizes three machines of an {@link OldRelease} under {@link UpgradeLoad}. One
- * gateway is idle meanwhile, and machine 3 returns late. The data then moves to a key space. Logs
- * are in {@code target}.
+ * Upgrades three machines of an {@link OldRelease} under {@link UpgradeLoad}: one at a time from
+ * the previous release, and all at once from older ones. Logs are in {@code target}.
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 @Timeout(3_600)
 class UpgradeIT {
   private static final int LATE = 3;
-  private static final int IDLE_GATEWAY = 4;
+  private static final int OLD_GATEWAY = 4;
   private static final int KEY_SPACE = 5;
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
   private final int basePort = TestPorts.reserve(TestPorts.MAX_COUNT);
   private final Map<Integer, Process> running = new HashMap<>();
-  private final UpgradeLoad load = new UpgradeLoad(List.of(gateway(1), gateway(2)));
+  private final InlineRedis oldGateway = new InlineRedis(OLD_GATEWAY, TestPorts.reserve());
+  private final UpgradeLoad load = new UpgradeLoad(List.of(gateway(1), gateway(2), oldGateway));
   @TempDir private Path root;
 
   @AfterEach
@@ -51,37 +50,114 @@ class UpgradeIT {
     List.copyOf(running.keySet()).forEach(this::kill);
   }
 
+  /**
+   * A gateway of that release, with its client library, takes a third of the commands throughout.
+   */
   @Test
-  void nothingAcknowledgedIsLostFromRelease060() throws IOException {
-    upgradeFrom(OldRelease.of("0.6.0", "e9388e0b4"), /* exitsByItself= */ false);
-  }
-
-  @Test
-  void nothingAcknowledgedIsLostFromRelease070() throws IOException {
-    upgradeFrom(OldRelease.of("0.7.0", "e22e38d34"), /* exitsByItself= */ true);
-  }
-
-  private void upgradeFrom(OldRelease old, boolean exitsByItself) throws IOException {
+  void thePreviousReleaseIsUpgradedOneMachineAtATime() throws IOException {
+    OldRelease old = OldRelease.of("0.8.0", "b78a37510");
     startNetwork(old);
-    for (int machine : List.of(1, 2)) {
-      upgrade(machine);
-    }
-    finalizeBesideIdleGateway();
+    startGateway(old);
 
+    upgrade(1);
+    goBackByARebuild(1, old);
+    upgrade(1);
+    upgrade(2);
+    kill(LATE);
+    String _ = network("finalize --force").done();
+    load.awaitProgress();
     Process late = start(LATE, old.command("server --dir " + folder(LATE)));
-    if (exitsByItself) {
-      assertThat(late.onExit().join().exitValue()).isEqualTo(ExitStatus.WRONG_SETTINGS);
-    } else {
-      assertLateMachineIsKeptOut();
-    }
+    assertThat(late.onExit().join().exitValue()).isEqualTo(ExitStatus.WRONG_SETTINGS);
     upgrade(LATE);
 
     kill(1); // Every quorum now needs the late machine.
     load.awaitProgress();
     load.verify();
     assertFinalizedDataIsRefusedBy(old);
+    kill(OLD_GATEWAY);
     moveToKeySpace();
     load.verify();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.6.0, e9388e0b4", "0.7.0, e22e38d34"})
+  void anOlderNetworkStopsUpgradesAndStarts(String version, String commit) throws IOException {
+    startNetwork(OldRelease.of(version, commit));
+    String expiry = "" + Instant.now().plus(Duration.ofDays(2)).getEpochSecond();
+    load.write("EXPIREAT idle " + expiry, "EXPIRETIME idle", expiry);
+
+    kill(1);
+    startCurrent(1);
+    awaitInLog(1, "runs a release before");
+    load.awaitProgress();
+    List.of(1, 2, LATE).forEach(this::kill);
+    killDuringFirstStart(2);
+    for (int machine : List.of(1, 2, LATE)) {
+      startCurrent(machine);
+    }
+    String _ = network("status --wait").done();
+    load.awaitProgress();
+    String _ = network("finalize").done();
+    killDuringConversion(LATE);
+    load.awaitProgress();
+
+    load.verify();
+    load.write("SADD set member", "TYPE set", "set");
+    load.write("PERSIST idle", "HTTL idle FIELDS 1 first7", "-1");
+  }
+
+  private void startGateway(OldRelease old) throws IOException {
+    ProcessBuilder command = old.command("gateway");
+    command
+        .environment()
+        .putAll(
+            Map.of(
+                "WCN_CONFIG",
+                folder(1) + "/gateway.json",
+                "GATEWAY_BIND_ADDRESS",
+                "127.0.0." + OLD_GATEWAY,
+                "GATEWAY_PORT",
+                "" + oldGateway.port()));
+    start(OLD_GATEWAY, command);
+    awaitReply(oldGateway, "HLEN idle", "200");
+  }
+
+  /** Follows docs/operate/upgrade.md#go-back. */
+  private void goBackByARebuild(int machine, OldRelease old) throws IOException {
+    kill(machine);
+    assertThat(old.run("server --dir " + folder(machine)).out())
+        .contains("release " + ReleaseFence.OWN);
+    FileTree.remove(database(machine));
+    start(machine, old.command("server --dir " + folder(machine)));
+    String _ = network("status --wait").done();
+    load.awaitProgress();
+  }
+
+  /** The mark is the first step of the directory's migration. */
+  private void killDuringFirstStart(int machine) throws IOException {
+    startCurrent(machine);
+    await()
+        .atMost(PATIENCE)
+        .pollInterval(Duration.ofMillis(1))
+        .until(() ->
+            Files.readString(database(machine).resolve("FORMAT"))
+                .contains(ReleaseFence.OWN.toString()));
+    kill(machine);
+  }
+
+  private void killDuringConversion(int machine) throws IOException {
+    awaitInLog(machine, "Converting maps");
+    kill(machine);
+    startCurrent(machine);
+    awaitInLog(machine, "All maps are converted");
+  }
+
+  private void awaitInLog(int machine, String text) {
+    await().atMost(PATIENCE).until(() -> Files.readString(log(machine)).contains(text));
+  }
+
+  private Path database(int machine) {
+    return folder(machine).resolve("data/db");
   }
 
   private void startNetwork(OldRelease old) throws IOException {
@@ -106,85 +182,6 @@ class UpgradeIT {
     load.awaitProgress();
   }
 
-  private void finalizeBesideIdleGateway() throws IOException {
-    InlineRedis idle = new InlineRedis(IDLE_GATEWAY, TestPorts.reserve());
-    ProcessBuilder command = ChildProcess.java(network.wcn.gateway.Main.class);
-    command
-        .environment()
-        .putAll(
-            Map.of(
-                "WCN_CONFIG",
-                folder(1) + "/gateway.json",
-                "GATEWAY_BIND_ADDRESS",
-                "127.0.0." + IDLE_GATEWAY,
-                "GATEWAY_PORT",
-                "" + idle.port()));
-    start(IDLE_GATEWAY, command);
-    awaitReply(idle, "EXPIRE idle 7200", "1");
-    kill(LATE);
-    load.awaitProgress();
-
-    String _ = network("finalize --force").done();
-
-    load.awaitProgress();
-    load.write("HSET idle busy x", "HGET idle busy", "x");
-    String expiry = "" + Instant.now().plus(Duration.ofDays(2)).getEpochSecond();
-    awaitReply(idle, "EXPIREAT idle " + expiry, "1");
-    awaitReply(idle, "HMSET idle woken x", "OK");
-    awaitReply(idle, "SET held idle NX", InlineRedis.NIL);
-    load.expect("EXPIRETIME idle", expiry);
-    load.expect("HGET idle woken", "x");
-    for (int machine : List.of(1, 2)) {
-      awaitReply(gateway(machine), "SCARD set", "0"); // Refused until the gateway has atomic keys.
-    }
-    load.write("SADD set member", "TYPE set", "set");
-    kill(IDLE_GATEWAY);
-  }
-
-  private void assertLateMachineIsKeptOut() throws IOException {
-    await().atMost(PATIENCE).until(() -> Files.readString(log(2)).contains("A server is refused"));
-    assertLateMachineCoordinatesNothing();
-    load.awaitProgress();
-    Commands.Result status = network("status");
-    assertThat(status.out()).doesNotContain("Nothing to do");
-    assertThat(status.status()).isNotZero();
-
-    kill(1);
-    assertThat(gateway(2).call("SET lonely x"))
-        .as("the old replica's vote")
-        .startsWith("-TRYAGAIN");
-    assertThat(gateway(2).call("HGET idle busy"))
-        .startsWith("-TRYAGAIN")
-        .doesNotContain("finalize");
-
-    startCurrent(1);
-    load.awaitProgress();
-  }
-
-  /** Without the cluster key, a client knows only the node that it is given, and no release. */
-  private void assertLateMachineCoordinatesNothing() {
-    ClientConfig all = ClientConfig.read(root.resolve("net/client.json"));
-    ClientConfig onlyLate =
-        new ClientConfig(
-            List.of(all.nodes().get(LATE - 1)),
-            all.secretKey(),
-            Optional.empty(),
-            all.namespace(),
-            all.namespaceKey());
-    await()
-        .atMost(PATIENCE)
-        .ignoreExceptions()
-        .untilAsserted(() -> {
-          try (WcnClient client = WcnClient.builder().config(onlyLate).connect()) {
-            assertThatThrownBy(() -> client.records().set("late", "x", PATIENCE))
-                .hasMessageContaining("2 unreachable");
-          }
-        });
-    try (WcnClient client = WcnClient.builder().config(all).connect()) {
-      assertThat(client.records().get("late")).isEmpty();
-    }
-  }
-
   /** Machine 1 must be stopped. */
   private void assertFinalizedDataIsRefusedBy(OldRelease old) throws IOException {
     String needed = "release " + ReleaseFence.OWN;
@@ -196,7 +193,7 @@ class UpgradeIT {
                     "network restore %s/all.wcn --key-file %1$s/net/owner/owner.key --host 127.0.0.1 --out %1$s/again"
                         .formatted(root))
                 .out())
-        .contains("a later release wrote it");
+        .contains(needed);
   }
 
   /** Follows docs/deploy/key-spaces.md#existing-records. */

@@ -13,16 +13,16 @@ import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcTransport;
 
 /**
- * Keeps a client away from nodes that are older than the finalized release. They reach no quorum as
+ * Keeps a client away from nodes that are too old for the network. They reach no quorum as
  * coordinators, and must not count in the quorums of direct calls. Thread-safe.
  */
 public final class OldNodeFence implements PeerFence, AutoCloseable {
   /** The transport also carries connections to key spaces, which finalize on their own. */
-  private record Network(ReleaseFence rule, Set<PeerId> nodes) {}
+  private record Network(Optional<ReleaseFence> rule, Set<PeerId> nodes) {}
 
   private final RpcTransport transport;
   private final BooleanSupplier hasVerifiedNamespaces;
-  private volatile Network network = new Network(new ReleaseFence(Optional.empty()), Set.of());
+  private volatile Network network = new Network(Optional.empty(), Set.of());
 
   public OldNodeFence(RpcTransport transport, BooleanSupplier hasVerifiedNamespaces) {
     this.transport = transport;
@@ -31,7 +31,8 @@ public final class OldNodeFence implements PeerFence, AutoCloseable {
 
   /** Adopts the finalized release and the nodes of a view. */
   public void follow(NetworkReleases releases, List<PeerId> nodes) {
-    Network next = new Network(new ReleaseFence(releases.finalized()), Set.copyOf(nodes));
+    Network next =
+        new Network(Optional.of(ReleaseFence.ofClient(releases.finalized())), Set.copyOf(nodes));
     if (!next.equals(network)) {
       network = next;
       transport.addFence(this);
@@ -45,7 +46,7 @@ public final class OldNodeFence implements PeerFence, AutoCloseable {
         api == Api.COORDINATOR || (api == Api.DIRECT && !hasVerifiedNamespaces.getAsBoolean());
     Network current = network;
     return applies && current.nodes.contains(peer)
-        ? current.rule.refusalOf(announced)
+        ? current.rule.flatMap(fence -> fence.refusalOf(announced))
         : Optional.empty();
   }
 

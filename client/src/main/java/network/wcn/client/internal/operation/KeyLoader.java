@@ -9,11 +9,13 @@ import network.wcn.domain.client.update.ClientTime;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.LoadEffect;
 import network.wcn.domain.draft.KeyTooLargeException;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
@@ -46,7 +48,7 @@ final class KeyLoader {
     LoadEffect next = first;
     while (true) {
       switch (next) {
-        case LoadEffect.ReadLegacyTtl() -> next = load.onLegacyTtl(readLegacyTtl());
+        case LoadEffect.ReadNote() -> next = load.onNote(hasNote());
         case LoadEffect.Read(Wanted wanted) ->
             next = read(() -> operations.snapshotOf(key, wanted));
         case LoadEffect.ReadShared(Wanted wanted) ->
@@ -55,6 +57,10 @@ final class KeyLoader {
           return loaded;
         }
         case LoadEffect.TooLarge(KeyTooLargeException cause) -> throw cause;
+        case LoadEffect.NotConverted() ->
+            throw Failures.of(
+                OperationException.Kind.NETWORK,
+                "the map is in an earlier format, which the upgraded nodes are converting; try again");
         case LoadEffect.FieldsKeepExpiring() ->
             throw Failures.of(
                 OperationException.Kind.TIMEOUT,
@@ -84,13 +90,9 @@ final class KeyLoader {
     return load.onRead(answer, sent, operations.now());
   }
 
-  private LegacyTtl readLegacyTtl() {
-    return LegacyTtl.of(
-        Futures.await(
-            operations
-                .sender()
-                .runBatch(
-                    LegacyTtl.readOf(key),
-                    (unused, answer) -> CompletableFuture.completedFuture(answer))));
+  private boolean hasNote() {
+    Answer note =
+        Futures.await(operations.sender().run(() -> new Operation.Get(MapTtl.noteOf(key))));
+    return ((Answer.Found) note).record().isPresent();
   }
 }

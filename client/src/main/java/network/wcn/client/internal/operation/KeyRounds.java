@@ -15,7 +15,6 @@ import network.wcn.domain.client.update.KeyUpdater.GuessResult;
 import network.wcn.domain.client.update.UpdateEffect;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
@@ -24,7 +23,6 @@ import network.wcn.domain.record.MapKey;
 
 /** Runs the effects of a {@link KeyUpdater} for a key's queued updates. Not thread-safe. */
 final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.Outcome> {
-  private static final System.Logger LOG = System.getLogger(KeyRounds.class.getName());
 
   /** One update, and the operations of its caller. */
   record Queued(NamespaceOperations operations, CombinedSteps.Step step) {}
@@ -43,9 +41,6 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   @Override
   public CompletableFuture<Optional<DraftRun.Outcome>> tryAtOnce(Queued first) {
     NamespaceOperations operations = first.operations;
-    if (operations.isConnecting()) {
-      return CompletableFuture.completedFuture(Optional.empty());
-    }
     CombinedSteps steps = operations.combine(List.of(first.step));
     if (!(updater.begin(steps, operations.now()) instanceof UpdateEffect.WriteGuess write)) {
       return CompletableFuture.completedFuture(Optional.empty());
@@ -81,10 +76,6 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
         case UpdateEffect.ReadNearest(Wanted wanted) -> next = readNearest(operations, wanted);
         case UpdateEffect.Load(KeyLoad load) -> next = load(operations, load);
         case UpdateEffect.Write write -> next = write(operations, write);
-        case UpdateEffect.DeleteLegacyTtl(UpdateEffect.Finish then) -> {
-          deleteLegacyTtl(operations);
-          next = then;
-        }
         case UpdateEffect.Finish(List<DraftRun.Outcome> outcomes) -> {
           return new RoundResult.Finished<>(
               outcomes.stream().map(CompletableFuture::completedFuture).toList());
@@ -159,15 +150,6 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
   }
 
   private UpdateId nextId(NamespaceOperations operations) {
-    return queues.nextUpdateId(
-        operations.clock().nextVersion(operations.single(key.key())), operations.hasHeaderTtls());
-  }
-
-  private void deleteLegacyTtl(NamespaceOperations operations) {
-    try {
-      Futures.await(operations.del(LegacyTtl.noteOf(key)));
-    } catch (OperationException e) {
-      LOG.log(System.Logger.Level.DEBUG, "The former TTL of a map could not be deleted", e);
-    }
+    return queues.nextUpdateId(operations.clock().nextVersion(operations.single(key.key())));
   }
 }

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.client.KeyPage;
@@ -24,7 +23,6 @@ import network.wcn.domain.client.update.ClientTime;
 import network.wcn.domain.client.update.CombinedSteps;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.LoadEffect;
-import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
@@ -227,9 +225,7 @@ public final class NamespaceOperations {
 
   /** Combines as many of the first steps as can share an update. */
   CombinedSteps combine(List<CombinedSteps.Step> steps) {
-    DraftLimits limits = updates().limits();
-    return CombinedSteps.prefixOf(
-        steps, clock.maxTtl(), hasHeaderTtls() ? limits.withHeaderTtls() : limits);
+    return CombinedSteps.prefixOf(steps, clock.maxTtl(), updates().limits());
   }
 
   CompletableFuture<LoadedKey> snapshotOf(MapKey key, Wanted wanted) {
@@ -240,30 +236,12 @@ public final class NamespaceOperations {
             new LoadedKey(
                 selection,
                 ((Answer.Snapshot) answer).snapshot(),
-                Optional.empty(),
+                /* isConverted= */ false,
                 /* isGuess= */ false));
   }
 
   public boolean hasAtomicKeys() {
     return runner.updates().isPresent() && clock.hasAtomicKeys();
-  }
-
-  /** A key space finalizes releases on its own, so this blocks while {@link #isConnecting}. */
-  boolean hasHeaderTtls() {
-    return runner
-        .keySpaceHasHeaderTtls()
-        .apply(namespace)
-        .map(Futures::await)
-        .orElseGet(clock::hasHeaderTtls);
-  }
-
-  /** Returns whether the namespace is in a key space to which the client has yet to connect. */
-  boolean isConnecting() {
-    return runner
-        .keySpaceHasHeaderTtls()
-        .apply(namespace)
-        .filter(answer -> answer.state() != Future.State.SUCCESS)
-        .isPresent();
   }
 
   private UpdateQueues updates() {

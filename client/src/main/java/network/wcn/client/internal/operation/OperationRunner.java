@@ -4,7 +4,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import network.wcn.client.OperationException;
-import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 
@@ -17,25 +16,13 @@ import network.wcn.domain.operation.Operation;
  * @param updates empty if the namespace does not support compare-and-set
  * @param takesBatches whether several operations can be sent in one call; false if the client calls
  *     the replicas itself
- * @param keySpaceHasHeaderTtls connects to the key space that stores a namespace, and tells whether
- *     it has finalized release 0.8.0; empty if the namespace is in none
  */
 public record OperationRunner(
     Function<Operation, CompletableFuture<Answer>> begin,
     Function<Operation, CompletableFuture<Answer>> beginNearest,
     int maxInFlight,
     Optional<UpdateQueues> updates,
-    boolean takesBatches,
-    Function<Namespace, Optional<CompletableFuture<Boolean>>> keySpaceHasHeaderTtls) {
-  /** Creates a runner that knows of no key spaces. */
-  public OperationRunner(
-      Function<Operation, CompletableFuture<Answer>> begin,
-      Function<Operation, CompletableFuture<Answer>> beginNearest,
-      int maxInFlight,
-      Optional<UpdateQueues> updates,
-      boolean takesBatches) {
-    this(begin, beginNearest, maxInFlight, updates, takesBatches, unused -> Optional.empty());
-  }
+    boolean takesBatches) {
 
   /** Creates a runner that treats nearest reads like any other operation. */
   public OperationRunner(
@@ -52,7 +39,6 @@ public record OperationRunner(
 
   /** Returns a runner that passes every operation to {@code other}. */
   OperationRunner beginningWith(Function<Operation, CompletableFuture<Answer>> other) {
-    return new OperationRunner(
-        other, other, maxInFlight, updates, takesBatches, keySpaceHasHeaderTtls);
+    return new OperationRunner(other, other, maxInFlight, updates, takesBatches);
   }
 }

@@ -17,7 +17,6 @@ import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 
@@ -35,7 +34,7 @@ public final class UpdateQueues {
   private final KeyGuesses keyGuesses;
   private final UnknownOutcomes unknown = new UnknownOutcomes();
   private final long clientId;
-  private final AtomicLong sequence = new AtomicLong();
+  private final AtomicLong sequence = new AtomicLong(UpdateId.FIRST_SEQUENCE);
   private final DraftLimits limits;
   private final Ticker ticker;
   private final Duration timeout;
@@ -111,8 +110,7 @@ public final class UpdateQueues {
   }
 
   /** Returns the ID for the next attempt to update a key. */
-  UpdateId nextUpdateId(RecordVersion time, boolean hasHeaderTtls) {
-    return new UpdateId(
-        clientId, FormatSwitch.sequenceOf(sequence.incrementAndGet(), hasHeaderTtls), time);
+  UpdateId nextUpdateId(RecordVersion time) {
+    return new UpdateId(clientId, sequence.incrementAndGet(), time);
   }
 }

@@ -35,7 +35,7 @@ record PendingOperation(
   /** The node does not support this operation. Retried, because another node may support it. */
   static final Refusal UNSUPPORTED_OPERATION =
       Refusal.internal(
-          "conditional writes and listing need nodes of 0.5.0 or later; these run the reference or an earlier release");
+          "conditional writes and listing need nodes of wcn-java; these run the reference");
 
   static PendingOperation of(
       ClientRequest request, Optional<SecretKey> namespaceKey, ClientCall<ClientNode> call) {

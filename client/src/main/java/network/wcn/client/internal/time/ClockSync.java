@@ -81,7 +81,6 @@ public final class ClockSync implements NetworkTime {
   private volatile boolean hasReceivedTime;
   private volatile Duration maxTtl = TimeToLive.MAX;
   private volatile boolean hasAtomicKeys;
-  private volatile boolean hasHeaderTtls;
 
   /** True until some node has reported its time, or has shown that it cannot. */
   private volatile boolean awaitsFirstResponse = true;
@@ -156,13 +155,7 @@ public final class ClockSync implements NetworkTime {
   }
 
   @Override
-  public boolean hasHeaderTtls() {
-    return hasHeaderTtls;
-  }
-
-  @Override
-  public void onHeaderTtls() {
-    hasHeaderTtls = true;
+  public void onNativeMode() {
     hasAtomicKeys = true;
   }
 
@@ -285,12 +278,9 @@ public final class ClockSync implements NetworkTime {
     CompletableFuture<?> noted =
         answer.thenAccept(response -> {
           maxTtl = TimeCodec.decodeMaxTtl(response);
-          if (TimeCodec.decodeHasHeaderTtls(response)) {
-            onHeaderTtls();
-          } else if (TimeCodec.decodeHasAtomicKeys(response)) {
-            // Never reset this flag: a finalization is permanent, even if some nodes do not report
-            // it yet.
-            hasAtomicKeys = true;
+          // Native mode is permanent, even if some nodes do not report it yet.
+          if (TimeCodec.decodeIsNative(response)) {
+            onNativeMode();
           }
           TimeCodec.decode(response).ifPresent(time -> onTime(node, time, sentNanos));
         });

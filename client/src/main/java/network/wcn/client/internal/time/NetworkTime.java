@@ -46,11 +46,8 @@ public interface NetworkTime {
     return false;
   }
 
-  /** Returns whether the network is known to store a map's TTL in its header. Never blocks. */
-  default boolean hasHeaderTtls() {
-    return false;
-  }
-
-  /** Notes that a node has refused a request because the network stores TTLs in headers. */
-  default void onHeaderTtls() {}
+  /**
+   * Notes that the view, or the refusal of a node, has shown that the network is in native mode.
+   */
+  default void onNativeMode() {}
 }

@@ -93,10 +93,6 @@ public final class WriteClock {
     return time.hasAtomicKeys();
   }
 
-  public boolean hasHeaderTtls() {
-    return time.hasHeaderTtls();
-  }
-
   /** Records the versions in a reply, so that later writes get higher ones. */
   public synchronized void observe(Operation asked, Answer answer) {
     versions.observe(asked, answer, time.unixMicros());
@@ -108,7 +104,7 @@ public final class WriteClock {
    */
   public void onRefused(Operation asked, Refusal refusal) {
     if (refusal.kind() == Refusal.Kind.TTL_NOTES_RETIRED) {
-      time.onHeaderTtls();
+      time.onNativeMode();
     } else if (asked instanceof Operation.Batch batch) {
       onRefused(batch.parts().getFirst(), refusal);
     } else if ((asked instanceof Operation.Write || asked.isConditional()) && refusal.isInvalid()) {

@@ -55,14 +55,6 @@ public final class CombinedSteps {
     return new CombinedSteps(queued, maxTtl, limits);
   }
 
-  /**
-   * Returns whether release 0.8.0 is finalized. Before that, a draft chooses its edits by the size
-   * of the map, which no condition covers.
-   */
-  boolean hasHeaderTtls() {
-    return limits.hasHeaderTtls();
-  }
-
   int count() {
     return steps.size();
   }

@@ -67,7 +67,7 @@ public final class KeyGuesses {
   /** Returns whether to read these parts from the nearest replica, and use that as a guess. */
   boolean tryNearest(Wanted wanted) {
     return !wanted.versions()
-        && !wanted.legacyTtl()
+        && !wanted.conversion()
         && wanted.fields().size() <= KeySelection.MAX_MAP_FIELDS
         && nearestBackoff.tryGuess();
   }
@@ -128,8 +128,7 @@ public final class KeyGuesses {
 
   private static boolean isWorthKeeping(LoadedKey state) {
     KeySnapshot snapshot = state.snapshot();
-    if (snapshot.named().size() + snapshot.leading().size() > MAX_RECORDS
-        || !state.canBeGuessed()) {
+    if (snapshot.named().size() + snapshot.leading().size() > MAX_RECORDS) {
       return false;
     }
     long bytes = 0;

@@ -1,13 +1,12 @@
 package network.wcn.domain.client.update;
 
-import java.util.Optional;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.replication.admission.RequestLimits;
 
@@ -18,15 +17,16 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * <pre>
  * state               event                            next state
  * NEW                 start, startShared               (next read)
- * READING_LEGACY_TTL  onLegacyTtl                      READING_KEY
+ * READING_NOTE        onNote                           READING_KEY
  * READING_KEY         onRead, the steps miss a part    (next read), or ENDED if it never suffices
+ * READING_KEY         onRead, the map is unconverted   ENDED
  * READING_KEY         onRead, the steps miss nothing   ENDED
  * READING_KEY         onTooLarge, more than was needed (next read)
  * READING_KEY         onTooLarge, only what is needed  ENDED
  * </pre>
  *
- * <p>The next read begins in READING_LEGACY_TTL if the steps need the {@link LegacyTtl}, and
- * otherwise in READING_KEY. An event in any other state throws {@link InvariantException}.
+ * <p>The next read begins in READING_NOTE if the steps need the map converted, and otherwise in
+ * READING_KEY. An event in any other state throws {@link InvariantException}.
  */
 public final class KeyLoad {
   /**
@@ -38,7 +38,7 @@ public final class KeyLoad {
 
   private enum State {
     NEW,
-    READING_LEGACY_TTL,
+    READING_NOTE,
     READING_KEY,
     ENDED
   }
@@ -58,7 +58,7 @@ public final class KeyLoad {
   private State state = State.NEW;
   private Wanted needed;
   private Extra extra = Extra.NOTHING;
-  private Optional<LegacyTtl> legacyTtl = Optional.empty();
+  private boolean hasNote;
   private int fieldMissCount;
   private int repeatCount;
 
@@ -87,10 +87,10 @@ public final class KeyLoad {
     return nextRead(Extra.FIELDS_OF_OTHER_CALLERS);
   }
 
-  /** Takes the answer to {@link LoadEffect.ReadLegacyTtl}. */
-  public LoadEffect onLegacyTtl(LegacyTtl notes) {
-    expect(State.READING_LEGACY_TTL);
-    legacyTtl = Optional.of(notes);
+  /** Takes the answer to {@link LoadEffect.ReadNote}. */
+  public LoadEffect onNote(boolean exists) {
+    expect(State.READING_NOTE);
+    hasNote = exists;
     return readKey();
   }
 
@@ -98,7 +98,13 @@ public final class KeyLoad {
   public LoadEffect onRead(LoadedKey answer, ClientTime sent, ClientTime received) {
     expect(State.READING_KEY);
     guesses.onSnapshot(answer.snapshot(), sent, received);
-    LoadedKey loaded = legacyTtl.map(answer::with).orElse(answer);
+    MapHeader header = answer.snapshot().header();
+    if (needed.conversion()
+        && (header.needsConversion(answer.snapshot().unixMillis())
+            || (hasNote && header.equals(MapHeader.NONE)))) {
+      return end(new LoadEffect.NotConverted());
+    }
+    LoadedKey loaded = needed.conversion() ? answer.converted() : answer;
     DraftRun run = steps.runOn(loaded);
     if (run.missing().isPresent()) {
       return readMore(run.missing().get());
@@ -144,13 +150,12 @@ public final class KeyLoad {
         && needed.selectionOf(key).sizeBytes() > RequestLimits.MAX_RECORD_BYTES) {
       return end(new LoadEffect.TooLarge(KeyTooLargeException.ofBytes()));
     }
-    if (!needed.legacyTtl()) {
+    if (!needed.conversion()) {
       return readKey();
     }
-    // An update writes the header before it deletes the legacy TTL notes. Reading the notes before
-    // each read of the key therefore cannot miss both.
-    state = State.READING_LEGACY_TTL;
-    return new LoadEffect.ReadLegacyTtl();
+    // A conversion writes the header before it deletes the note, so this order cannot miss both.
+    state = State.READING_NOTE;
+    return new LoadEffect.ReadNote();
   }
 
   private LoadEffect readKey() {

@@ -38,7 +38,7 @@ import network.wcn.domain.record.RecordVersion;
  * Loading       onTooLarge, several steps       Loading       Load, for half of them
  * Loading       onTooLarge, one step, a hint    Loading       Load, without the hint
  * Loading       onTooLarge, otherwise           ReadDue       Finish, with a failure
- * Writing       onApplied                       Idle          Finish or DeleteLegacyTtl
+ * Writing       onApplied                       Idle          Finish
  * Writing       onRejected                      as onTooLarge
  * Writing       onConflict                      ReadDue       Retry
  * Guessing      onFailure                       ReadDue
@@ -191,7 +191,7 @@ public final class KeyUpdater {
   public UpdateEffect load(CombinedSteps steps, long nowNanos) {
     ReadDue due = expect(ReadDue.class);
     Wanted wanted = steps.wanted().and(due.needed);
-    if (due.mayGuess && steps.hasHeaderTtls() && guesses.tryNearest(wanted)) {
+    if (due.mayGuess && guesses.tryNearest(wanted)) {
       state = new Guessing(due, steps);
       return new UpdateEffect.ReadNearest(wanted);
     }
@@ -280,11 +280,8 @@ public final class KeyUpdater {
 
   private UpdateEffect applied(DraftRun run, KeyDraft.Result update) {
     state = IDLE;
-    update
-        .after()
-        .ifPresentOrElse(after -> guesses.remember(key, after), () -> guesses.markUnknown(key));
-    UpdateEffect.Finish finish = new UpdateEffect.Finish(run.outcomes());
-    return update.replacesLegacyTtl() ? new UpdateEffect.DeleteLegacyTtl(finish) : finish;
+    guesses.remember(key, update.after());
+    return new UpdateEffect.Finish(run.outcomes());
   }
 
   private <S extends State> S expect(Class<S> expected) {

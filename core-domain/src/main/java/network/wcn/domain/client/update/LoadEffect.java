@@ -2,13 +2,15 @@ package network.wcn.domain.client.update;
 
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.Wanted;
 
 /** What a {@link KeyLoad} wants its driver to do next. */
 public sealed interface LoadEffect {
-  /** Send {@link LegacyTtl#readOf}, and call {@link KeyLoad#onLegacyTtl}. */
-  record ReadLegacyTtl() implements LoadEffect {}
+  /**
+   * Get the map's {@linkplain MapTtl#noteOf note}, which makes the node convert the map, and call
+   * {@link KeyLoad#onNote}.
+   */
+  record ReadNote() implements LoadEffect {}
 
   /** Read these parts of the key, and call {@link KeyLoad#onRead} or {@link KeyLoad#onTooLarge}. */
   record Read(Wanted wanted) implements LoadEffect {}
@@ -24,4 +26,7 @@ public sealed interface LoadEffect {
 
   /** Fields expired during every read, so that none returned enough of them. No effect follows. */
   record FieldsKeepExpiring() implements LoadEffect {}
+
+  /** A node of the previous release has answered, which converts no map. No effect follows. */
+  record NotConverted() implements LoadEffect {}
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -48,12 +47,6 @@ public sealed interface UpdateEffect {
       return new Operation.UpdateKey(update.condition(), update.change(), id, claimed);
     }
   }
-
-  /**
-   * Delete the {@linkplain LegacyTtl#noteOf note} whose TTL is now in the map's header. Continue
-   * with {@code then} even if that fails, because the update has been applied.
-   */
-  record DeleteLegacyTtl(Finish then) implements UpdateEffect {}
 
   /** Report the outcomes of the first steps, at least one. The others need another attempt. */
   record Finish(List<DraftRun.Outcome> outcomes) implements UpdateEffect {}

@@ -23,7 +23,7 @@ import network.wcn.domain.membership.NodeEndpoint;
  * <p>Such a node is <i>disputed</i>. The first of these sources that names an operator decides:
  *
  * <ol>
- *   <li>The node's own report. Nodes of the reference and of earlier releases send none.
+ *   <li>The node's own report. Nodes of the reference send none.
  *   <li>The operator that was last seen listing the node alone. So a new listing does not affect
  *       the real owner.
  *   <li>The operator that listed the node first (its <em>first lister</em>), according to a

@@ -2,14 +2,17 @@ package network.wcn.domain.replication.admission;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Optional;
 import java.util.SequencedMap;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
 
 /**
  * Detects whether this node's clock is wrong, since such a node must not serve clients.
  *
- * <p>Other operators' nodes report their time in requests. The median decides, so one or two wrong
- * clocks do not matter. Samples are stored relative to a monotonic ticker, so a jump of the local
- * clock is detected at once.
+ * <p>Other operators' nodes report their time with their heartbeats. The median decides, so a
+ * minority of wrong clocks does not matter. Samples are stored relative to a monotonic ticker, so a
+ * jump of the local clock is detected at once.
  *
  * <p>If all clocks jump, or all machines sleep, the earlier samples are wrong. Running operators
  * replace their samples, but an operator that is down or has left never does. Stale samples are
@@ -18,11 +21,8 @@ import java.util.SequencedMap;
  * <p>Not thread-safe.
  */
 public final class PeerClocks {
-  /** Allows for requests that are in flight for some seconds, and for ordinary clock skew. */
+  /** Allows for messages that are in flight for some seconds, and for ordinary clock skew. */
   public static final long TOLERANCE_SECONDS = 60;
-
-  /** Only the latest few operators count, so that a machine recovers soon after a suspend. */
-  private static final int MAX_OPERATORS = 5;
 
   /** A sample is stale if another one was received this much later. */
   private static final long STALE_SECONDS = 120;
@@ -38,13 +38,21 @@ public final class PeerClocks {
   private record Sample(long startSeconds, long receivedAtTickerSeconds) {}
 
   /**
+   * Returns the slot of an operator whose time counts. Only those with shards do, because an open
+   * network may have any number of others.
+   */
+  public static Optional<Integer> votingSlot(ClusterView view, OperatorId operator) {
+    return view.slotOf(operator).stream()
+        .boxed()
+        .filter(view.primary().members()::contains)
+        .findAny();
+  }
+
+  /**
    * Records an operator's time, which was received when the ticker showed {@code tickerSeconds}.
    */
   public void onTime(int slot, long peerUnixSeconds, long tickerSeconds) {
     samples.putLast(slot, new Sample(peerUnixSeconds - tickerSeconds, tickerSeconds));
-    if (samples.size() > MAX_OPERATORS) {
-      samples.pollFirstEntry();
-    }
   }
 
   private boolean isStale(Sample sample) {

@@ -7,10 +7,9 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.domain.replication.admission.ModeSwitch;
 
 /**
  * The state machine for one client operation: decides which requests go to which replicas, and what
@@ -55,16 +54,16 @@ public abstract sealed class Coordination
     if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
       return new OverwritingCoordination(write, context);
     }
-    if (operation instanceof Operation.GetExp read && FormatSwitch.usesTtlNote(read)) {
-      return new NoteReadCoordination(read, context, view);
+    Optional<MapKey> ofNote = ModeSwitch.mapOfNoteRead(operation);
+    if (ofNote.isPresent() && view.releases().isNative()) {
+      return new ConversionCoordination(ofNote.get(), context, view);
     }
-    if (operation instanceof Operation.UpdateKey update) {
-      return KeyCoordination.updating(update, view.releases().hasHeaderTtls(), context);
+    if (ofNote.isPresent() && operation instanceof Operation.GetExp) {
+      return new NoteReadCoordination(ofNote.get(), context, view);
     }
     if (operation instanceof Operation.CompareAndSet request) {
       boolean excludesReference =
-          ReleaseRequirement.ofMembers(view.releases(), view.settings().allowsLongLifetimes())
-              .isPresent();
+          view.releases().isNative() || view.settings().allowsLongLifetimes();
       return new CompareAndSetCoordination(request, context, excludesReference);
     }
 
@@ -86,8 +85,7 @@ public abstract sealed class Coordination
           MapHeaderAgreement.forClient(
               read.mapKey(), context, () -> new MapReadCoordination(read, context));
       case Operation.ReadKey read -> new KeyReadCoordination(read, context);
-      case Operation.UpdateKey update ->
-          KeyCoordination.updating(update, FormatSwitch.reliesOnHeaderTtls(update), context);
+      case Operation.UpdateKey update -> KeyCoordination.updating(update, context);
       case Operation.CompareAndSet conditional ->
           new CompareAndSetCoordination(conditional, context, /* excludesReference= */ false);
       case Operation.Batch unused ->
@@ -102,7 +100,7 @@ public abstract sealed class Coordination
    */
   public static Coordination ofNearest(
       Operation read, int replica, CoordinationContext context, ClusterView view) {
-    return refusalOf(read, view).isPresent()
+    return refusalOf(read, view).isPresent() || ModeSwitch.mapOfNoteRead(read).isPresent()
         ? of(read, context, view)
         : new NearestReadCoordination(read, replica, context, () -> of(read, context, view));
   }
@@ -121,7 +119,7 @@ public abstract sealed class Coordination
 
   /** Returns why the network's settings rule {@code operation} out, if they do. */
   private static Optional<Refusal> refusalOf(Operation operation, ClusterView view) {
-    Optional<Refusal> refusal = FormatSwitch.refusalOf(operation, view.releases());
+    Optional<Refusal> refusal = ModeSwitch.refusalOf(operation, view.releases());
     return refusal.isPresent() ? refusal : view.keySpaces().refusalOf(operation);
   }
 

@@ -77,7 +77,6 @@ final class Failures {
    */
   static Refusal unsupportedByReplicas(String operation) {
     return Refusal.invalid(
-        operation
-            + " needs a majority of replicas of 0.5.0 or later; too many run the reference or an earlier release");
+        operation + " needs a majority of replicas of wcn-java; too many run the reference");
   }
 }

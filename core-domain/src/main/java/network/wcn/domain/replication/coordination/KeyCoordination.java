@@ -38,6 +38,8 @@ import network.wcn.domain.replication.paxos.KeyStep;
 import network.wcn.domain.replication.paxos.MapPurge;
 import network.wcn.domain.replication.paxos.ReplicaTime;
 import network.wcn.domain.replication.paxos.ScannedFields;
+import network.wcn.domain.upgrade.MapConversion;
+import network.wcn.domain.upgrade.TtlNotes;
 
 /**
  * Coordinates an atomic update of a key, as the {@link Proposer} of its {@link KeyLog}. It also
@@ -70,11 +72,13 @@ final class KeyCoordination extends Proposer {
 
   private sealed interface Task {}
 
-  private record Update(Operation.UpdateKey request, boolean hasHeaderTtls) implements Task {}
+  private record Update(Operation.UpdateKey request) implements Task {}
 
   private record Read() implements Task {}
 
   private record Purge() implements Task {}
+
+  private record Conversion(TtlNotes notes) implements Task {}
 
   private record Settlement() implements Task {}
 
@@ -123,10 +127,9 @@ final class KeyCoordination extends Proposer {
     this.viewUnixMillis = viewUnixMillis;
   }
 
-  static KeyCoordination updating(
-      Operation.UpdateKey update, boolean hasHeaderTtls, CoordinationContext context) {
+  static KeyCoordination updating(Operation.UpdateKey update, CoordinationContext context) {
     return new KeyCoordination(
-        new Update(update, hasHeaderTtls),
+        new Update(update),
         KeyDecision.selectionFor(update),
         KeyDecision.viewUnixMillis(update, context.nowUnixSeconds()),
         update.id().time(),
@@ -136,14 +139,19 @@ final class KeyCoordination extends Proposer {
 
   /** Returns a {@link MapPurge}, which repeats until all hidden fields are gone. */
   static KeyCoordination purging(MapKey key, long jitterSeed, CoordinationContext context) {
+    return ofNode(new Purge(), KeySelection.of(key), jitterSeed, context);
+  }
+
+  /** Returns a {@link MapConversion}. */
+  static KeyCoordination converting(TtlNotes notes, long jitterSeed, CoordinationContext context) {
+    return ofNode(new Conversion(notes), notes.selection(), jitterSeed, context);
+  }
+
+  private static KeyCoordination ofNode(
+      Task task, KeySelection selection, long jitterSeed, CoordinationContext context) {
     long now = context.nowUnixSeconds();
     return new KeyCoordination(
-        new Purge(),
-        KeySelection.of(key),
-        now * 1_000,
-        new RecordVersion(now * 1_000_000),
-        jitterSeed,
-        context);
+        task, selection, now * 1_000, new RecordVersion(now * 1_000_000), jitterSeed, context);
   }
 
   /** Returns a read whose ballot is above {@code promised}. */
@@ -188,10 +196,8 @@ final class KeyCoordination extends Proposer {
 
   @Override
   Optional<ReplicaRequest> localRequest() {
-    return task instanceof Update(var request, boolean hasHeaderTtls)
-            && request.refusalOfGrowth().isEmpty()
-        ? Optional.of(
-            new ReplicaRequest.DecideKey(request, context.nowUnixSeconds(), hasHeaderTtls))
+    return task instanceof Update(var request) && request.refusalOfGrowth().isEmpty()
+        ? Optional.of(new ReplicaRequest.DecideKey(request, context.nowUnixSeconds()))
         : Optional.empty();
   }
 
@@ -412,10 +418,14 @@ final class KeyCoordination extends Proposer {
       return;
     }
     KeyStep step =
-        task instanceof Update(var request, boolean hasHeaderTtls)
-            ? new KeyDecision(request, log, view, viewUnixMillis, nowUnixMillis, hasHeaderTtls)
-            : new MapPurge(
-                selection.key(), log, view, viewUnixMillis - Retention.LEEWAY_SECONDS * 1_000);
+        switch (task) {
+          case Update(var request) ->
+              new KeyDecision(request, log, view, viewUnixMillis, nowUnixMillis);
+          case Conversion(var notes) -> new MapConversion(notes, log, view, nowUnixMillis);
+          default ->
+              new MapPurge(
+                  selection.key(), log, view, viewUnixMillis - Retention.LEEWAY_SECONDS * 1_000);
+        };
     Optional<FieldFilter> filter = step.filter();
     // Another update may have added fields since the scan, but none that a purge would select.
     // A compare-and-set leaves no trace in this log, so a delete has to scan under each ballot.
@@ -515,10 +525,7 @@ final class KeyCoordination extends Proposer {
                 () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));
     if (log.writes().isEmpty()) {
       propose(accept, firstReplicas, whenDone);
-    } else if (task instanceof Update update
-        && update.hasHeaderTtls
-        && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
-      // Replicas of 0.7.0 would only accept, so this waits for the same release as header TTLs.
+    } else if (task instanceof Update && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
       proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, acceptThenCommit);
     } else {
       acceptThenCommit.run();

@@ -21,7 +21,7 @@ import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
+import network.wcn.domain.replication.admission.ModeSwitch;
 import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.listing.KeyPages;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -156,7 +156,7 @@ final class ListCoordination extends Coordination {
         byName.putIfAbsent(key.unsure(), key.unsure());
       }
     });
-    byName.values().removeIf(key -> !FormatSwitch.mayList(key, list.namespace(), releases));
+    byName.values().removeIf(key -> !ModeSwitch.mayList(key, list.namespace(), releases));
     int endShard = pages.values().stream().mapToInt(Answer.Keys::endShard).min().orElseThrow();
     return KeyPages.firstPage(list, byName.values(), endShard);
   }

@@ -108,6 +108,11 @@ final class MapHeaderAgreement extends ParentCoordination {
     return new MapHeaderAgreement(map, context, readFactory, /* isForClient= */ false);
   }
 
+  /** Returns whether the map has a header or its tombstone, once the read has answered. */
+  boolean hasHeader() {
+    return header.record.isPresent();
+  }
+
   /** Returns the map's state, once the read has answered. */
   MapState mapState() {
     return header.state();
@@ -245,7 +250,7 @@ final class MapHeaderAgreement extends ParentCoordination {
    */
   private boolean hideTheSame(Header one, Header other) {
     return MapHeader.of(one.record).clearedAt().equals(MapHeader.of(other.record).clearedAt())
-        && one.state().header().rangeVersion().equals(other.state().header().rangeVersion())
+        && one.state().header().clearedAt().equals(other.state().header().clearedAt())
         && !mayBeDeleted(one, other)
         && !mayBeDeleted(other, one);
   }

@@ -11,10 +11,9 @@ import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.replication.StorageResponse;
 
 /**
- * Reads a {@linkplain MapTtl TTL note} at a node that knows of no finalized release 0.8.0, and
- * meanwhile the header of the note's map. A header in the new format shows that the node is behind,
- * so the read is refused. Only the map's replicas can tell: the note is in another shard, whose
- * nodes may all be behind too.
+ * Reads a {@linkplain MapTtl TTL note} at a node in compatible mode, and meanwhile the header of
+ * the note's map. A header shows that the node is behind, so the read is refused. Only the map's
+ * replicas can tell: the note is in another shard, whose nodes may all be behind too.
  */
 final class NoteReadCoordination extends ParentCoordination {
 
@@ -23,10 +22,9 @@ final class NoteReadCoordination extends ParentCoordination {
   private Optional<StorageResponse> note = Optional.empty();
   private boolean mayUseNote;
 
-  NoteReadCoordination(Operation.GetExp read, CoordinationContext context, ClusterView view) {
+  NoteReadCoordination(MapKey map, CoordinationContext context, ClusterView view) {
     super(context);
-    this.read = read;
-    MapKey map = new MapKey(read.namespace(), MapTtl.mapOfNote(read.key()).orElseThrow());
+    this.read = new Operation.GetExp(MapTtl.noteOf(map));
     CoordinationContext ofMap = context.forShard(ShardId.of(map.key()), view);
     // Our replicas append the header to any field, and the reference understands this read too.
     Operation.GetExp anyField = new Operation.GetExp(map.field(Bytes.empty()));
@@ -50,7 +48,7 @@ final class NoteReadCoordination extends ParentCoordination {
   private void onHeader(StorageResponse response) {
     if (response instanceof StorageResponse.Refused) {
       calls.answer(response);
-    } else if (headerRead.mapState().isFormat2()) {
+    } else if (headerRead.hasHeader()) {
       refuse(Refusal.Kind.NODE_IS_BEHIND.refusal());
     } else {
       mayUseNote = true;

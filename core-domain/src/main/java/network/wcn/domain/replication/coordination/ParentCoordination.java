@@ -13,6 +13,7 @@ abstract sealed class ParentCoordination extends Coordination
         MapHeaderAgreement,
         FieldRepair,
         NoteReadCoordination,
+        ConversionCoordination,
         Proposer,
         KeyReadCoordination,
         KeyReadWithoutBallot,

@@ -50,8 +50,7 @@ final class ReferenceValueVote {
       long nowUnixSeconds,
       NetworkReleases releases) {
     boolean mayHaveReference =
-        releases.mayHaveReferenceRepairs()
-            && quorum.primary().replicas().size() >= REPLICAS_OF_REFERENCE;
+        !releases.isNative() && quorum.primary().replicas().size() >= REPLICAS_OF_REFERENCE;
     return (mayHaveReference
             ? voteOnExpiredCopies(replies, quorum, nowUnixSeconds)
             : Optional.of(replies))

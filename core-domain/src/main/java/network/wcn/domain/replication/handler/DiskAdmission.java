@@ -162,10 +162,8 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   private static Level levelForHeader(Optional<StoredRecord> before, StoredRecord after) {
     MapHeader old = MapHeader.of(before);
     MapState next = MapState.of(Optional.of(after));
-    // A header of format 2 is also rewritten by a purge, and with every value of its map.
-    boolean setsNoTtl =
-        next.isFormat2()
-            && (next.ttl().isEmpty() || next.header().expiration().equals(old.expiration()));
+    // A header is also rewritten by a purge, and with every value of its map.
+    boolean setsNoTtl = next.ttl().isEmpty() || next.header().expiration().equals(old.expiration());
     return after.payload().isEmpty()
             || next.header().clearedAt().isAfter(old.clearedAt())
             || setsNoTtl

@@ -1,6 +1,5 @@
 package network.wcn.domain.replication.handler;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -35,12 +34,19 @@ public final class PurgeList {
   private PurgeList() {}
 
   public static RecordKey entryKey(MapKey map) {
-    return KEY.field(MapSweep.nameOf(map));
+    return KEY.field(nameOf(map));
+  }
+
+  /** Returns the name of a map's entry. */
+  public static Bytes nameOf(MapKey map) {
+    return map.namespace().toBytes().concat(map.key());
   }
 
   /** Returns the map that an entry's name stands for. */
   public static MapKey mapOf(Bytes name) {
-    return MapSweep.mapOf(name);
+    return new MapKey(
+        Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES)),
+        name.slice(Namespace.SIZE_BYTES, name.size()));
   }
 
   /**
@@ -64,20 +70,11 @@ public final class PurgeList {
             version);
   }
 
-  /**
-   * Returns the entries of this list and of the {@link MapSweep}s to store in one batch with a
-   * record.
-   */
+  /** Returns the entry to store in one batch with a record, if that is a map's header. */
   public static Map<RecordKey, StoredRecord> entriesFor(RecordKey key, StoredRecord incoming) {
-    Optional<MapKey> map = MapHeader.mapOf(key);
-    if (map.isEmpty()) {
-      return Map.of();
-    }
-    Map<RecordKey, StoredRecord> entries = new LinkedHashMap<>();
-    entries.put(entryKey(map.get()), entryFor(incoming));
-    MapSweep.neededFor(key, incoming)
-        .ifPresent(sweep -> entries.put(sweep.entryKey(), sweep.entry()));
-    return entries;
+    return MapHeader.mapOf(key)
+        .map(map -> Map.of(entryKey(map), entryFor(incoming)))
+        .orElse(Map.of());
   }
 
   /** Returns the request for the deleted maps, and those whose expired values GC need not keep. */

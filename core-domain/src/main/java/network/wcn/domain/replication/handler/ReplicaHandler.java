@@ -74,14 +74,10 @@ public record ReplicaHandler(
           new ReplicaStep.CommitGuarded(
               request,
               new LocalKeyDecision(
-                  decide.operation(),
-                  decide.hasHeaderTtls(),
-                  reads,
-                  decide.nowUnixSeconds(),
-                  clockUnixMillis));
+                  decide.operation(), reads, decide.nowUnixSeconds(), clockUnixMillis));
       case ReplicaRequest.ScanFields scan ->
           new ReplicaStep.ScanFields(PurgeList.limitedTo(scan, gcUnixSeconds), reads, summaries);
-      // Nodes list their own namespace to find out whether a database supports listings.
+      // Nodes of 0.8.0 list their own namespace to find out whether a database is ours.
       case ReplicaRequest.ListKeys(var list, var unused)
           when list.namespace().equals(Namespace.OF_NODES) ->
           new ReplicaStep.Respond(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
@@ -104,7 +100,7 @@ public record ReplicaHandler(
               new Operation.Del(paxos.key(), paxos.ballot()), nowUnixSeconds);
       case ReplicaRequest.KeyPaxos paxos ->
           checkUpdate(KeySelection.of(paxos.key()), paxos.ballot(), nowUnixSeconds);
-      case ReplicaRequest.DecideKey(var update, var unused, var unusedFormat) ->
+      case ReplicaRequest.DecideKey(var update, var unused) ->
           checkUpdate(update.selection(), update.id().time(), nowUnixSeconds);
       case ReplicaRequest.Read unused -> Optional.empty();
       case ReplicaRequest.ReadKey unused -> Optional.empty();

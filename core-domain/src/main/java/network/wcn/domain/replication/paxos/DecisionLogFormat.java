@@ -17,10 +17,9 @@ import network.wcn.domain.record.StoredRecord;
 /**
  * Encodes and decodes a {@link DecisionLog}.
  *
- * <p>Coordinators of 0.5.0 must be able to continue a log. Data that they do not know is therefore
- * stored in <em>annexes</em>, which look like old decisions to them. An annex is recognized by a
- * hash of the ballot in its ID. A coordinator of 0.5.0 commits the log's write without the annex,
- * but it also uses a new ballot, which invalidates the annex.
+ * <p>The format has no fields for a turn or for the detail of a write. They are stored in
+ * <em>annexes</em>, which have the layout of decisions. An annex is recognized by a hash of the
+ * ballot in its ID.
  *
  * @see "docs/internals/protocol.md#compare-and-set-and-listing"
  */

@@ -17,7 +17,6 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.FormatSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -27,16 +26,10 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * @param view the records that the condition selects, with digests as values, at {@code
  *     viewUnixMillis}. The fields that a scan has found may follow
  * @param nowUnixMillis the replicas' time
- * @param hasHeaderTtls whether the network has finalized map headers of format 2
  * @see "docs/internals/atomic-keys.md#updates"
  */
 public record KeyDecision(
-    Operation.UpdateKey request,
-    KeyLog log,
-    KeyView view,
-    long viewUnixMillis,
-    long nowUnixMillis,
-    boolean hasHeaderTtls)
+    Operation.UpdateKey request, KeyLog log, KeyView view, long viewUnixMillis, long nowUnixMillis)
     implements KeyStep {
 
   /**
@@ -63,13 +56,10 @@ public record KeyDecision(
   public Optional<FieldFilter> filter() {
     Optional<KeyChange.HeaderEdit> edit =
         request.change().header().filter(KeyDecision::concernsAllFields);
-    if (edit.isEmpty()) {
+    if (edit.isEmpty() || withoutWrites().isPresent()) {
       return Optional.empty();
     }
     MapState map = MapState.of(view.header()).at(nowUnixMillis);
-    if (!(hasHeaderTtls || map.isFormat2()) || withoutWrites().isPresent()) {
-      return Optional.empty();
-    }
     MapHeader header = map.scanHeader(edit.get().replacedExpiration().orElse(Expiration.NEVER));
     long second = viewUnixMillis / 1_000;
     return Optional.of(
@@ -111,7 +101,7 @@ public record KeyDecision(
     if (request.change().isEmpty()
         || request.condition().unixMillis() != viewUnixMillis
         || viewUnixMillis > nowUnixMillis
-        || !isConditionMet(snapshot)) {
+        || !request.condition().holdsFor(InheritedTtls.markedIn(snapshot), nowUnixMillis)) {
       return Optional.of(
           new Proposal(log.afterConflict(request), StorageResponse.of(Answer.Decided.CONFLICT)));
     }
@@ -121,13 +111,6 @@ public record KeyDecision(
         .map(overQuota -> new Proposal(log.afterConflict(request), StorageResponse.of(overQuota)));
   }
 
-  /** A client of 0.7.0 does not mark inherited TTLs in its fingerprint. */
-  private boolean isConditionMet(KeySnapshot snapshot) {
-    return request.condition().holdsFor(InheritedTtls.markedIn(snapshot), nowUnixMillis)
-        || (!FormatSwitch.reliesOnHeaderTtls(request)
-            && request.condition().holdsFor(snapshot, nowUnixMillis));
-  }
-
   private Proposal apply(Optional<ScannedFields> found) {
     RecordVersion requested = request.id().time();
     KeySelection selection =
@@ -135,7 +118,7 @@ public record KeyDecision(
     KeyWrites writes = new KeyWrites(selection, view, requested, nowUnixMillis);
     Optional<KeyChange.HeaderEdit> header = request.change().header();
     if (found.isPresent() && !found.get().needsRest()) {
-      writes.prepareExpire(request.change(), found.get());
+      writes.prepareExpire(header.orElseThrow(), found.get());
       return new Proposal(log.withWrites(writes.toRecords(), requested), Optional.empty());
     }
     if (header.isPresent()) {
@@ -160,11 +143,8 @@ public record KeyDecision(
       writes.clear(edit, found.get());
     } else if (found.isPresent()) {
       writes.expire(edit, found.get());
-    } else if (MapState.of(view.header()).isFormat2()) {
-      writes.editHeader(edit);
     } else {
-      writes.replaceHeader(
-          new RangeWrites(view, log, request.id().time(), nowUnixMillis).editedHeader(edit));
+      writes.editHeader(edit);
     }
   }
 

@@ -253,7 +253,7 @@ public record KeyLog(
   }
 
   /** Returns the log after writes that decide no client's request. */
-  KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, RecordVersion time) {
+  public KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, RecordVersion time) {
     RecordVersion written = highestVersionOf(newWrites);
     return new KeyLog(
         newWrites, time, written.isAfter(latest) ? written : latest, outcomes, horizon, turn);

@@ -5,12 +5,13 @@ import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.replication.StorageResponse;
 
 /**
- * What a proposer does with a key once a quorum has promised: a client's update, or a purge.
+ * What a proposer does with a key once a quorum has promised: a client's update, a purge or a
+ * conversion.
  *
  * <p>A step that concerns the whole map first needs a scan of its fields. The proposer then reads
  * the fields that were found, and makes the step again with that view.
  */
-public sealed interface KeyStep permits KeyDecision, MapPurge {
+public interface KeyStep {
   /** Returns the filter for the scan that this step needs, if any. */
   Optional<FieldFilter> filter();
 

@@ -35,7 +35,7 @@ import network.wcn.domain.replication.KeyView;
  *
  * @see "docs/internals/map-ttls.md"
  */
-final class KeyWrites {
+public final class KeyWrites {
   /**
    * How far a tombstone that cancels failed writes is backdated. Clients correct their clocks if
    * those are half a second off, so a later plain write wins.
@@ -54,9 +54,7 @@ final class KeyWrites {
   private final Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
   private MapState map;
 
-  /**
-   * New values of fields must exceed this version, or a delete or range write would apply to them.
-   */
+  /** New values of fields must exceed this version, or a delete of the map would apply to them. */
   private RecordVersion floor;
 
   private boolean writesHeader;
@@ -68,7 +66,8 @@ final class KeyWrites {
    * @param view the records of {@code selection}
    * @param requested the time of the request
    */
-  KeyWrites(KeySelection selection, KeyView view, RecordVersion requested, long nowUnixMillis) {
+  public KeyWrites(
+      KeySelection selection, KeyView view, RecordVersion requested, long nowUnixMillis) {
     this.key = selection.key();
     this.view = view;
     this.named = selection.named();
@@ -76,13 +75,19 @@ final class KeyWrites {
     this.nowUnixMillis = nowUnixMillis;
     this.before = MapState.of(view.header()).at(nowUnixMillis);
     this.map = before;
-    this.floor = before.header().rangeVersion();
+    this.floor = before.header().clearedAt();
   }
 
-  /** Stores a header of format 1. */
-  void replaceHeader(MapHeader header) {
-    map = new MapState(header);
-    floor = header.rangeVersion();
+  /**
+   * Stores the header in the current format.
+   *
+   * @param copiedTtl a TTL that only the fields have, as copies; not explicit if there is none
+   */
+  public void convert(Expiration copiedTtl, ScannedFields found) {
+    if (copiedTtl.isExplicit()) {
+      HeaderTtl ttl = new HeaderTtl(copiedTtl, above(found.highest()), /* hasCopies= */ true);
+      map = new MapState(withExpiration(copiedTtl), Optional.of(ttl), map.purge());
+    }
     writesHeader = true;
   }
 
@@ -90,11 +95,7 @@ final class KeyWrites {
   void editHeader(KeyChange.HeaderEdit edit) {
     map =
         new MapState(
-            new MapHeader(
-                edit.isSet(),
-                edit.expiration(),
-                map.header().clearedAt(),
-                map.header().ttlChange()),
+            new MapHeader(edit.isSet(), edit.expiration(), map.header().clearedAt()),
             Optional.empty(),
             map.purge());
     writesHeader = true;
@@ -109,8 +110,7 @@ final class KeyWrites {
   void clear(KeyChange.HeaderEdit edit, ScannedFields found) {
     floor = above(found.highest());
     boolean isWholeMapRead = view.end() == KeyView.End.END_OF_MAP;
-    boolean usesHeader =
-        map.header().ttlChange().isPresent() || (found.hasMoreNames() && !isWholeMapRead);
+    boolean usesHeader = found.hasMoreNames() && !isWholeMapRead;
     if (!usesHeader) {
       List<Bytes> names =
           isWholeMapRead ? view.leading().stream().map(MapEntry::field).toList() : found.names();
@@ -125,12 +125,9 @@ final class KeyWrites {
     map =
         new MapState(
             new MapHeader(
-                edit.isSet(),
-                edit.expiration(),
-                usesHeader ? floor : map.header().clearedAt(),
-                Optional.empty()),
+                edit.isSet(), edit.expiration(), usesHeader ? floor : map.header().clearedAt()),
             edit.replacedExpiration().flatMap(unused -> ttlOf(edit.expiration(), floor)),
-            usesHeader ? MapState.Purge.PENDING : purgeInFormat2());
+            usesHeader ? MapState.Purge.PENDING : map.purge());
     writesHeader = true;
   }
 
@@ -143,9 +140,9 @@ final class KeyWrites {
             : edit.expiration();
     map =
         new MapState(
-            new MapHeader(edit.isSet(), ofHeader, map.header().clearedAt(), Optional.empty()),
+            new MapHeader(edit.isSet(), ofHeader, map.header().clearedAt()),
             ttlOf(edit.expiration(), above(found.highest())),
-            purgeInFormat2());
+            map.purge());
     replacedTtl = edit.replacedExpiration().orElseThrow();
     extend(found, unused -> edit.expiration().isExplicit() ? Expiration.NEVER : edit.expiration());
     writesHeader = true;
@@ -155,8 +152,7 @@ final class KeyWrites {
    * Extends some fields ahead of a TTL change that has too many for one update. If the map has a
    * TTL, that still ends them.
    */
-  void prepareExpire(KeyChange change, ScannedFields found) {
-    KeyChange.HeaderEdit edit = change.header().orElseThrow();
+  void prepareExpire(KeyChange.HeaderEdit edit, ScannedFields found) {
     Expiration current = edit.replacedExpiration().orElseThrow();
     MapHeader old = map.header();
     Expiration later = withMargin(edit.expiration());
@@ -166,7 +162,7 @@ final class KeyWrites {
           new MapState(
               withExpiration(current),
               Optional.of(new HeaderTtl(current, above(floor), hasCopies)),
-              purgeInFormat2());
+              map.purge());
     } else if (old.isSet() && old.expiration().compareTo(edit.expiration()) < 0) {
       // The header of a set has to outlive its members, also those that a retry extends.
       map = new MapState(withExpiration(withMargin(later)), map.ttl(), map.purge());
@@ -181,7 +177,6 @@ final class KeyWrites {
               ? Expiration.NEVER
               : Collections.max(List.of(stored, later.withDetail(stored.detail())));
         });
-    markOwnTtls(change);
   }
 
   private static Expiration withMargin(Expiration expiration) {
@@ -193,26 +188,7 @@ final class KeyWrites {
 
   private MapHeader withExpiration(Expiration expiration) {
     MapHeader old = map.header();
-    return new MapHeader(old.isSet(), expiration, old.clearedAt(), old.ttlChange());
-  }
-
-  /**
-   * Applies the edits that only make an expiration exact. They come from the notes of 0.5.0, which
-   * no longer count once the map has a header.
-   */
-  private void markOwnTtls(KeyChange change) {
-    for (int i = 1; i < change.named().size(); i++) {
-      if (change.named().get(i).orElse(null) instanceof KeyChange.Expire mark
-          && mark.expiration().isExact()
-          && view.named()
-              .get(i)
-              .map(field -> field.header().expiration())
-              .filter(stored ->
-                  !stored.isExact() && stored.unixMillis() == mark.expiration().unixMillis())
-              .isPresent()) {
-        edit(i, mark);
-      }
-    }
+    return new MapHeader(old.isSet(), expiration, old.clearedAt());
   }
 
   /** Replaces fields that the header hides by tombstones. */
@@ -251,8 +227,7 @@ final class KeyWrites {
             put(
                 field,
                 StoredRecord.bareExpiration(
-                    extended.apply(live.get()),
-                    versionAfter(stored, before.header().rangeVersion())));
+                    extended.apply(live.get()), versionAfter(stored, before.header().clearedAt())));
           } else {
             // Repeat the field's own TTL, or a stale replica would report the field again.
             writes.put(
@@ -280,13 +255,6 @@ final class KeyWrites {
         .filter(unused -> expiration.isExplicit());
   }
 
-  private MapState.Purge purgeInFormat2() {
-    if (map.isFormat2()) {
-      return map.purge();
-    }
-    return map.header().clearedAt().isNone() ? MapState.Purge.DONE : MapState.Purge.PENDING;
-  }
-
   /**
    * Deletes a single record that has just expired, which a slower clock would show beside the new
    * fields.
@@ -304,7 +272,7 @@ final class KeyWrites {
   }
 
   /** Applies an edit to the record with this index in the selection. */
-  void edit(int index, KeyChange.Edit edit) {
+  public void edit(int index, KeyChange.Edit edit) {
     RecordKey record = named.get(index);
     Optional<StoredRecord> current = view.named().get(index);
     RecordVersion recordFloor = record instanceof RecordKey.Field ? floor : RecordVersion.NONE;
@@ -347,7 +315,7 @@ final class KeyWrites {
   }
 
   /** Returns all writes, with the header first if it has changed. */
-  Map<RecordKey, StoredRecord> toRecords() {
+  public Map<RecordKey, StoredRecord> toRecords() {
     if (!writesHeader && map.equals(MapState.of(view.header()))) {
       return writes;
     }

@@ -35,7 +35,7 @@ public record LocalDecision(
     implements GuardedWrite {
   /**
    * The refusal that says that nothing was changed, and makes the coordinator run the Paxos rounds
-   * itself. Databases of 0.5.0 always return it.
+   * itself.
    */
   public static final Refusal DECLINED = Refusal.Kind.DECLINED.refusal();
 

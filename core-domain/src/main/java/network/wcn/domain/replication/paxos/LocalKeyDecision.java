@@ -26,11 +26,7 @@ import network.wcn.domain.replication.reads.StorageReads;
  * @param clockUnixMillis the database's time
  */
 public record LocalKeyDecision(
-    Operation.UpdateKey request,
-    boolean hasHeaderTtls,
-    StorageReads database,
-    long nowUnixSeconds,
-    long clockUnixMillis)
+    Operation.UpdateKey request, StorageReads database, long nowUnixSeconds, long clockUnixMillis)
     implements GuardedWrite {
   private static final Result UNDECIDED =
       new Result(Map.of(), StorageResponse.of(LocalDecision.DECLINED));
@@ -65,8 +61,7 @@ public record LocalKeyDecision(
             .decide(
                 selection,
                 key -> isSettled(key, stored),
-                view ->
-                    new KeyDecision(request, log.get(), view, viewUnixMillis, now, hasHeaderTtls));
+                view -> new KeyDecision(request, log.get(), view, viewUnixMillis, now));
     if (proposal.flatMap(KeyStep.Proposal::response).isEmpty()) {
       return UNDECIDED;
     }

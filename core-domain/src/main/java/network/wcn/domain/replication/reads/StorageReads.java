@@ -93,7 +93,8 @@ public record StorageReads(
     RecordReader visible =
         new ExactExpiry(MapHeaderReader.of(records, applied.header()), now, clockUnixMillis);
     // The header travels with the metadata, so that cannot be left out as the reference does.
-    Supplier<ReferenceOrigin> shownOrigin = map.isFormat2() ? () -> ReferenceOrigin.NONE : origin;
+    Supplier<ReferenceOrigin> shownOrigin =
+        !map.equals(MapState.NONE) ? () -> ReferenceOrigin.NONE : origin;
     StorageResponse response =
         new StorageReads(visible, limits, missing, isOverdue, shownOrigin, gcHorizonSeconds)
             .answer(read, requested, now);
@@ -126,7 +127,7 @@ public record StorageReads(
         records.read(MapHeader.keyOf(new MapKey(read.namespace(), read.key())));
     MapState map = MapState.of(header);
     return header.filter(unused ->
-        map.ttl().isPresent() && map.header().rangeVersion().equals(first.header().rangeVersion()));
+        map.ttl().isPresent() && map.header().clearedAt().equals(first.header().clearedAt()));
   }
 
   private RecordVersion valueVersionOf(Operation.Read read) {

@@ -67,7 +67,7 @@ class CombinedStepsTest {
         CombinedSteps.prefixOf(
                 functions.stream().map(each -> step(Wanted.NOTHING, each)).toList(),
                 TimeToLive.MAX,
-                DraftLimits.DEFAULT.withHeaderTtls())
+                DraftLimits.DEFAULT)
             .runOn(Examples.absent(Wanted.SMALL_MAP));
 
     assertEquals(Optional.of(later), run.draft().map().fieldWithOwnTtl(name).expiration());

@@ -78,7 +78,7 @@ final class Examples {
     return new LoadedKey(
         wanted.selectionOf(KEY),
         new KeySnapshot(NOW.unixMillis(), MapHeader.NONE, named, leading, isWholeMap),
-        Optional.empty(),
+        /* isConverted= */ false,
         /* isGuess= */ false);
   }
 }

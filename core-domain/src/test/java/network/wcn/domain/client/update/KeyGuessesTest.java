@@ -9,10 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.KeySelection;
@@ -72,14 +70,6 @@ class KeyGuessesTest {
   @Test
   void aMapIsNotGuessedAfterAPlainWriteOfAField() {
     set(KEY.field(ONE), ONE);
-
-    assertEquals(Optional.empty(), guesses.guess(KEY, NOW));
-  }
-
-  @Test
-  void aMapWithALegacyTtlIsNotGuessed() {
-    LegacyTtl notes = new LegacyTtl(holding(ONE).expiration(), Map.of());
-    guesses.remember(KEY, absent(Wanted.NOTHING).with(notes));
 
     assertEquals(Optional.empty(), guesses.guess(KEY, NOW));
   }

@@ -10,6 +10,7 @@ import static network.wcn.domain.client.update.Examples.names;
 import static network.wcn.domain.client.update.Examples.read;
 import static network.wcn.domain.client.update.Examples.steps;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -20,7 +21,6 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
@@ -116,7 +116,7 @@ class KeyLoadTest {
   }
 
   @Test
-  void theLegacyTtlIsReadBeforeEveryReadOfTheKey() {
+  void theNoteIsReadBeforeEveryReadOfTheKey() {
     KeyLoad load =
         loadOf(
             Wanted.NOTHING,
@@ -125,9 +125,9 @@ class KeyLoadTest {
               draft.map().load(List.of(ONE));
             });
 
-    assertEquals(new LoadEffect.ReadLegacyTtl(), answer(load, load.start()));
-    assertEquals(new LoadEffect.ReadLegacyTtl(), answer(load, load.onLegacyTtl(LegacyTtl.NONE)));
-    assertInstanceOf(LoadEffect.Loaded.class, answer(load, load.onLegacyTtl(LegacyTtl.NONE)));
+    assertEquals(new LoadEffect.ReadNote(), answer(load, load.start()));
+    assertEquals(new LoadEffect.ReadNote(), answer(load, load.onNote(false)));
+    assertInstanceOf(LoadEffect.Loaded.class, answer(load, load.onNote(false)));
   }
 
   @Test
@@ -147,7 +147,7 @@ class KeyLoadTest {
     KeyLoad load = loadOf(Wanted.NOTHING, SET_IF_ABSENT);
     load.start();
 
-    assertThrows(InvariantException.class, () -> load.onLegacyTtl(LegacyTtl.NONE));
+    assertThrows(InvariantException.class, () -> load.onNote(false));
   }
 
   @Test
@@ -164,5 +164,14 @@ class KeyLoadTest {
             true);
 
     assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW, NOW));
+  }
+
+  @Test
+  void aMapWhoseNoteWasNotConvertedIsNotUsed() {
+    KeyLoad load =
+        loadOf(Wanted.NOTHING, draft -> assertFalse(draft.map().expiration().isExplicit()));
+
+    assertEquals(new LoadEffect.ReadNote(), answer(load, load.start()));
+    assertEquals(new LoadEffect.NotConverted(), answer(load, load.onNote(true)));
   }
 }

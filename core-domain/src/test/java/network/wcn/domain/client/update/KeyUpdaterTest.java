@@ -7,7 +7,6 @@ import static network.wcn.domain.client.update.Examples.ONE;
 import static network.wcn.domain.client.update.Examples.SET_IF_ABSENT;
 import static network.wcn.domain.client.update.Examples.absent;
 import static network.wcn.domain.client.update.Examples.combined;
-import static network.wcn.domain.client.update.Examples.holding;
 import static network.wcn.domain.client.update.Examples.name;
 import static network.wcn.domain.client.update.Examples.names;
 import static network.wcn.domain.client.update.Examples.step;
@@ -19,13 +18,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.client.update.KeyUpdater.GuessResult;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -48,12 +45,24 @@ class KeyUpdaterTest {
     return new UpdateId(1, sequence, new RecordVersion(NOW.unixMillis() * 1_000 + sequence));
   }
 
+  private CombinedSteps latestSteps = steps(_ -> {});
+
   private void learnTheReplicasTime() {
     guesses.onSnapshot(absent(Wanted.NOTHING).snapshot(), NOW, NOW);
   }
 
-  private static KeyLoad loadIn(UpdateEffect effect) {
+  /** Skips a guess from the nearest replica, which {@link NearestGuessTest} covers. */
+  private KeyLoad loadIn(UpdateEffect effect) {
+    if (effect instanceof UpdateEffect.ReadNearest) {
+      assertEquals(MUST_READ, updater.onNearestRead(Optional.empty(), NOW));
+      return loadIn(load(latestSteps, 0));
+    }
     return assertInstanceOf(UpdateEffect.Load.class, effect).load();
+  }
+
+  private UpdateEffect load(CombinedSteps steps, long nowNanos) {
+    latestSteps = steps;
+    return updater.load(steps, nowNanos);
   }
 
   /** Runs a load of a key that does not exist. */
@@ -66,8 +75,7 @@ class KeyUpdaterTest {
   /** Makes an attempt without a guess, up to its write. */
   private Operation.UpdateKey readAndWrite(CombinedSteps steps, UpdateId id) {
     assertEquals(MUST_READ, updater.begin(steps, NOW));
-    return assertInstanceOf(UpdateEffect.Write.class, findAbsent(updater.load(steps, 0)))
-        .request(id);
+    return assertInstanceOf(UpdateEffect.Write.class, findAbsent(load(steps, 0))).request(id);
   }
 
   @Test
@@ -93,7 +101,7 @@ class KeyUpdaterTest {
     CombinedSteps delete = steps(draft -> draft.single().delete());
 
     assertEquals(MUST_READ, updater.begin(delete, NOW));
-    assertEquals(SUCCESS, findAbsent(updater.load(delete, 0)));
+    assertEquals(SUCCESS, findAbsent(load(delete, 0)));
   }
 
   @Test
@@ -102,7 +110,7 @@ class KeyUpdaterTest {
     CombinedSteps watch = steps(draft -> draft.single().version());
 
     assertEquals(MUST_READ, updater.begin(watch, NOW));
-    LoadEffect first = loadIn(updater.load(watch, 0)).start();
+    LoadEffect first = loadIn(load(watch, 0)).start();
     assertTrue(assertInstanceOf(LoadEffect.Read.class, first).wanted().versions());
   }
 
@@ -115,7 +123,7 @@ class KeyUpdaterTest {
 
     assertEquals(MUST_READ, updater.onGuessResult(result, 0));
     assertEquals(MUST_READ, updater.begin(setField, NOW));
-    assertEquals(new LoadEffect.Read(names(0, 1)), loadIn(updater.load(setField, 0)).start());
+    assertEquals(new LoadEffect.Read(names(0, 1)), loadIn(load(setField, 0)).start());
   }
 
   @Test
@@ -130,7 +138,7 @@ class KeyUpdaterTest {
   @Test
   void anUnusedTurnSurvivesAFailedRead() {
     updater.onConflict(readAndWrite(LOCK, id(1)), 10_000_000);
-    updater.load(LOCK, 0);
+    load(LOCK, 0);
 
     updater.onFailure();
 
@@ -154,7 +162,7 @@ class KeyUpdaterTest {
     KeyTooLargeException cause = KeyTooLargeException.ofBytes();
     updater.begin(two, NOW);
 
-    assertEquals(new LoadEffect.Read(names(0, 2)), loadIn(updater.load(two, 0)).start());
+    assertEquals(new LoadEffect.Read(names(0, 2)), loadIn(load(two, 0)).start());
     assertEquals(new LoadEffect.Read(names(0, 1)), loadIn(updater.onTooLarge(cause, 0)).start());
     assertEquals(
         new UpdateEffect.Finish(List.of(new DraftRun.Outcome(Optional.of(cause)))),
@@ -174,23 +182,10 @@ class KeyUpdaterTest {
 
     updater.begin(LOCK, NOW);
     updater.onGuessResult(GuessResult.REFUSED, 0);
-    assertInstanceOf(UpdateEffect.Write.class, findAbsent(updater.load(LOCK, 0)));
+    assertInstanceOf(UpdateEffect.Write.class, findAbsent(load(LOCK, 0)));
     assertEquals(
         new UpdateEffect.Finish(List.of(new DraftRun.Outcome(Optional.of(quota)))),
         updater.onRejected(quota, 0));
-  }
-
-  @Test
-  void aLegacyTtlIsDeletedOnlyOnceTheUpdateIsApplied() {
-    CombinedSteps setField = steps(draft -> draft.map().field(ONE).set(ONE, HOUR));
-    LegacyTtl notes = new LegacyTtl(holding(ONE).expiration(), Map.of());
-    DraftRun run = setField.runOn(absent(Wanted.NOTHING).with(notes));
-    updater.begin(setField, NOW);
-    updater.load(setField, 0);
-
-    assertInstanceOf(
-        UpdateEffect.Write.class, updater.onLoaded(new LoadEffect.Loaded(run, Wanted.NOTHING)));
-    assertEquals(new UpdateEffect.DeleteLegacyTtl(SUCCESS), updater.onApplied());
   }
 
   @Test

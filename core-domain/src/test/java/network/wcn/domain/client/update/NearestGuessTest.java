@@ -47,7 +47,7 @@ class NearestGuessTest {
 
   private static CombinedSteps finalized(Wanted wanted, Consumer<KeyDraft> function) {
     return CombinedSteps.prefixOf(
-        List.of(step(wanted, function)), TimeToLive.MAX, DraftLimits.DEFAULT.withHeaderTtls());
+        List.of(step(wanted, function)), TimeToLive.MAX, DraftLimits.DEFAULT);
   }
 
   private UpdateEffect nearestHas(Function<Wanted, LoadedKey> state) {

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.ViewFixture;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a node notices when its own clock is wrong. */
@@ -69,14 +72,20 @@ class PeerClocksTest {
   }
 
   @Test
-  void onlyTheFiveOperatorsThatWereHeardLastCount() {
-    for (int slot = 1; slot <= 5; slot++) {
-      clocks.onTime(slot, slot == 2 ? NOON : NOON + 3_600, 10);
+  void aMinorityCannotMakeAClockLookWrongByReportingLast() {
+    for (int slot = 1; slot <= 8; slot++) {
+      clocks.onTime(slot, slot <= 4 ? NOON : NOON + 3_600, 10);
     }
-    assertTrue(clocks.isOwnWrong(NOON, 10));
 
-    clocks.onTime(6, NOON, 10);
     assertFalse(clocks.isOwnWrong(NOON, 10));
+  }
+
+  @Test
+  void onlyOperatorsWithShardsCount() {
+    ClusterView view = ViewFixture.finalized();
+
+    assertEquals(Optional.of(4), PeerClocks.votingSlot(view, ViewFixture.id(5)));
+    assertEquals(Optional.empty(), PeerClocks.votingSlot(view, ViewFixture.id(6)));
   }
 
   @Test

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.maintenance.DiskBudget;
@@ -18,6 +17,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -209,14 +209,15 @@ class HeaderTtlTest {
   }
 
   @Test
-  void aHashOfFormat1IsConvertedAlthoughItWasNeverSwept() {
-    hash.hasHeaderTtls = false;
-    hash.fill(size, Expiration.ofDefault(replicas.now + 10));
-    hash.update(map -> map.expire(hash.in(100)));
-    hash.update(map -> map.field("f0").expire(hash.in(50)));
-    replicas.now += 20;
-    hash.hasHeaderTtls = true;
+  void theTtlInAHeaderOfFormat1IsConverted() {
+    Expiration ttl = hash.in(100);
+    hash.fill(size, ttl);
+    hash.hset("f0", hash.in(50));
+    StoredRecord old =
+        StoredRecord.value(new MapHeader(false, ttl).encode(), ttl, hash.clientTime());
+    replicas.store(MapHeader.keyOf(ReplicatedMap.KEY), old, 0, 1, 2);
 
+    assertThat(hash.read(MapDraft::expiration).unixMillis()).isEqualTo(ttl.unixMillis());
     hash.update(map -> map.expire(hash.in(9 * DAY)));
     replicas.now += 3 * DAY;
     hash.compact();
@@ -225,22 +226,24 @@ class HeaderTtlTest {
   }
 
   @Test
-  void inFormat1AClientWhoseClockIsAheadExtendsAndDeletesToo() {
-    hash.hasHeaderTtls = false;
-    hash.clientAheadMillis = 60_000;
-    hash.fill(size, Expiration.ofDefault(replicas.now + 20));
-    hash.update(map -> map.expire(hash.in(50)));
-    assertThat(hash.hget("f0").orElseThrow().expiration()).isEqualTo(hash.in(50));
+  void aConversionMovesTheTtlOfANoteIntoTheHeader() {
+    Expiration ttl = hash.in(100);
+    hash.fill(size, ttl);
+    hash.storeNotes(ttl, Map.of());
 
-    hash.update(MapDraft::delete);
+    hash.convert();
 
+    assertThat(hash.answerOf(new Operation.Get(MapTtl.noteOf(ReplicatedMap.KEY))))
+        .isEqualTo(new Answer.Found(Optional.empty()));
+    hash.update(map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
+    replicas.now += 101;
     assertThat(hash.hcard()).isZero();
   }
 
   @Test
   void theFirstWriteToAnOldHashDoesNotUndoAConcurrentPersist() {
     hash.fill(size, hash.in(100));
-    hash.notes = new LegacyTtl(hash.in(100), Map.of());
+    hash.storeNotes(hash.in(100), Map.of());
     Consumer<MapDraft> write = map -> map.field("new").set(Bytes.empty(), Expiration.NEVER);
     KeyDraft delayed = hash.draft(Wanted.NOTHING, write);
     hash.update(map -> map.expire(Expiration.NEVER));
@@ -255,7 +258,7 @@ class HeaderTtlTest {
   @ValueSource(longs = {0, 3 * DAY})
   void aNoteThatOutlivesPersistDoesNotApplyToFieldsWithTheirOwnTtls(long laterSeconds) {
     hash.fill(size, hash.in(5 * DAY));
-    hash.notes = new LegacyTtl(hash.in(9 * DAY), Map.of(Bytes.utf8("f0"), hash.in(5 * DAY)));
+    hash.storeNotes(hash.in(9 * DAY), Map.of("f0", hash.in(5 * DAY)));
     hash.update(map -> map.expire(Expiration.NEVER));
     replicas.now += laterSeconds;
     hash.compact();
@@ -268,7 +271,7 @@ class HeaderTtlTest {
 
   @Test
   void theNoteOfAnEarlierHashDoesNotApplyToANewOne() {
-    hash.notes = new LegacyTtl(hash.in(100), Map.of());
+    hash.storeNotes(hash.in(100), Map.of());
     hash.fill(size, hash.in(50));
 
     assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
@@ -356,7 +359,7 @@ class HeaderTtlTest {
     Expiration own = new Expiration(replicas.now + 50);
     hash.fill(size, ofMap);
     hash.hset("f1", own);
-    hash.notes = new LegacyTtl(ofMap, Map.of(Bytes.utf8("f1"), own));
+    hash.storeNotes(ofMap, Map.of("f1", own));
 
     hash.update(map -> map.expire(hash.in(9_000)));
     replicas.now += 2_000;

@@ -17,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.ValueCodec;
@@ -65,9 +64,7 @@ class KeyCoordinationTest {
     KeySelection selection = wanted.selectionOf(KEY);
     Answer.Snapshot answer = (Answer.Snapshot) replicas.answerOf(new Operation.ReadKey(selection));
     return new KeyDraft(
-        new LoadedKey(selection, answer.snapshot(), Optional.of(LegacyTtl.NONE), false),
-        ValueCodec.PLAIN,
-        TimeToLive.MAX);
+        new LoadedKey(selection, answer.snapshot(), true, false), ValueCodec.PLAIN, TimeToLive.MAX);
   }
 
   private String content() {
@@ -277,7 +274,9 @@ class KeyCoordinationTest {
 
   @Test
   void aPlainReadShowsNoFieldThatOnlyAReplicaWithoutTheClearHas() {
-    storeLargeMap(0, 1, 2, 3, 4);
+    for (int i = 0; i <= KeySelection.MAX_MAP_FIELDS; i++) {
+      replicas.store(KEY.field(Bytes.utf8("f" + i)), plain("1"), 0, 1, 2, 3, 4);
+    }
     replicas.stop(0);
     assertEquals(Outcome.APPLIED, outcomeOf(update(1, MapDraft::delete)));
     replicas.store(KEY.field(A), plain("1"), 0, 3, 4);

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
@@ -19,15 +19,14 @@ import org.junit.jupiter.api.Test;
 /** The coordinator's view has no finalized release in these tests. */
 class NoteReadCoordinationTest {
 
-  private static final Operation READ_NOTE =
-      new Operation.GetExp(LegacyTtl.noteOf(ReplicatedMap.KEY));
+  private static final Operation READ_NOTE = new Operation.GetExp(MapTtl.noteOf(ReplicatedMap.KEY));
 
   private final ReplicatedMap hash = new ReplicatedMap();
 
   @Test
   void theNoteOfAMapWithoutAHeaderIsServed() {
     StoredRecord note = StoredRecord.value(Bytes.empty(), hash.in(50), hash.clientTime());
-    hash.replicas.store(LegacyTtl.noteOf(ReplicatedMap.KEY), note, 0, 1, 2);
+    hash.replicas.store(MapTtl.noteOf(ReplicatedMap.KEY), note, 0, 1, 2);
 
     assertThat(hash.replicas.answerOf(READ_NOTE))
         .isEqualTo(new Answer.Expires(Optional.of(hash.in(50))));

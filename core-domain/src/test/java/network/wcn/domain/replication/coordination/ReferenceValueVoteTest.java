@@ -340,10 +340,12 @@ class ReferenceValueVoteTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"0.6.0, VALUE", "0.7.0, TOMBSTONE", "0.8.0, TOMBSTONE"})
+  @CsvSource({"false, VALUE", "true, TOMBSTONE"})
   void onlyAFinalizedNetworkCompletesAnOldDeleteThatHalfOfTheRunningReplicasHave(
-      String finalized, PayloadKind expected) {
-    group.finalizeRelease(finalized);
+      boolean isNative, PayloadKind expected) {
+    if (isNative) {
+      group.finalizeRelease("0.9.0");
+    }
     group.store(single(), value("deleted", -4 * HOUR_MICROS), 0, 1, 2, 3, 4);
     group.store(single(), StoredRecord.tombstone(version(-3 * HOUR_MICROS)), 0, 1);
     group.store(single(), NEW_EXPIRATION, 0, 1, 2, 3);

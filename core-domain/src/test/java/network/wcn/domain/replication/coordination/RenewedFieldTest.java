@@ -12,8 +12,10 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -99,11 +101,9 @@ class RenewedFieldTest {
     assertExpiresWithItsMap();
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"0.7.0", "0.8.0"})
-  void anUpdateThatOneReplicaHasCommittedTakesEffectAsAWhole(String finalized) {
-    replicas.releases = NetworkReleases.NONE.finalizing(Release.parse(finalized));
-    hash.hasHeaderTtls = replicas.releases.hasHeaderTtls();
+  @Test
+  void anUpdateThatOneReplicaHasCommittedTakesEffectAsAWhole() {
+    replicas.releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
     replicas.now += 600;
     KeyDraft move =
         hash.draft(

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.NotLoadedException;
@@ -28,6 +27,7 @@ import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
@@ -40,9 +40,7 @@ final class ReplicatedMap {
   static final MapKey KEY = new MapKey(new Namespace(OperatorId.ZERO, 1), Bytes.utf8("hash"));
 
   final VotingReplicas replicas = new VotingReplicas();
-  boolean hasHeaderTtls = true;
   long clientAheadMillis;
-  LegacyTtl notes = LegacyTtl.NONE;
   private long sequence;
 
   static RecordKey field(String name) {
@@ -67,13 +65,39 @@ final class ReplicatedMap {
     IntStream.range(0, size).forEach(i -> replicas.store(field("f" + i), value, 0, 1, 2, 3, 4));
   }
 
+  /** Stores the notes that a gateway in compatible mode has written a while ago. */
+  void storeNotes(Expiration ofMap, Map<String, Expiration> ofFields) {
+    RecordVersion written = new RecordVersion((replicas.now - 120) * 1_000_000);
+    RecordKey note = MapTtl.noteOf(KEY);
+    replicas.store(note, StoredRecord.value(Bytes.empty(), ofMap, written), 0, 1, 2, 3, 4);
+    ofFields.forEach((name, own) ->
+        replicas.store(
+            new RecordKey.Field(note.namespace(), note.key(), Bytes.utf8(name)),
+            StoredRecord.value(Bytes.empty(), own, written),
+            0,
+            1,
+            2,
+            3,
+            4));
+  }
+
+  void convert() {
+    assertThat(
+            replicas.run(
+                new Operation.Get(MapTtl.noteOf(KEY)),
+                context -> new ConversionCoordination(KEY, context, replicas.view)))
+        .isInstanceOf(StorageResponse.Succeeded.class);
+  }
+
   KeyDraft draft(Wanted first, Consumer<MapDraft> function) {
-    DraftLimits limits = hasHeaderTtls ? DraftLimits.DEFAULT.withHeaderTtls() : DraftLimits.DEFAULT;
+    if (first.conversion()) {
+      convert();
+    }
     Operation.ReadKey read = new Operation.ReadKey(first.selectionOf(KEY));
     KeySnapshot snapshot = ((Answer.Snapshot) answerOf(read)).snapshot();
     KeyDraft draft =
-        limits.newDraft(
-            new LoadedKey(read.selection(), snapshot, Optional.of(notes), false),
+        new KeyDraft(
+            new LoadedKey(read.selection(), snapshot, first.conversion(), false),
             ValueCodec.PLAIN,
             TimeToLive.UNLIMITED);
     try {
@@ -100,7 +124,7 @@ final class ReplicatedMap {
             result.change(),
             new UpdateId(1, sequence, time),
             new Turn(time, 0));
-    return replicas.run(update, context -> KeyCoordination.updating(update, hasHeaderTtls, context))
+    return replicas.run(update, context -> KeyCoordination.updating(update, context))
             instanceof StorageResponse.Succeeded(Answer.Decided decided, _)
         && decided.outcome() == Answer.Decided.Outcome.APPLIED;
   }

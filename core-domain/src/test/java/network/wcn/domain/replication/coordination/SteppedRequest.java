@@ -57,7 +57,7 @@ final class SteppedRequest {
         hash.replicas,
         request,
         nearestFirst,
-        context -> KeyCoordination.updating(request, /* hasHeaderTtls= */ true, context));
+        context -> KeyCoordination.updating(request, context));
   }
 
   /** Delivers the oldest waiting request to each of these replicas in turn. */

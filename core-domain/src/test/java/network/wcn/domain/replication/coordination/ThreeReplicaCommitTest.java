@@ -62,13 +62,6 @@ class ThreeReplicaCommitTest {
   }
 
   @Test
-  void itCallsThreeTimesUntilTheReleaseIsFinalized() {
-    hash.hasHeaderTtls = false;
-
-    assertThat(requestsOfUpdateTo(1)).containsExactly("PrepareKey", "AcceptKey", "CommitKey");
-  }
-
-  @Test
   void aSilentReplicaCostsNoRound() {
     replicas.silent.add(2);
 

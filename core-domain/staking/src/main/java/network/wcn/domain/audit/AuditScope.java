@@ -8,7 +8,6 @@ import network.wcn.domain.keyspace.ReplicaSet;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.verified.VerifiedCoordination;
 
 /**
@@ -27,8 +26,7 @@ public record AuditScope(ClusterView view, boolean isOpen) {
 
   /** Returns whether every operator must take direct calls, which the reference cannot. */
   public boolean isDirect() {
-    return (isOpen && hasVerifiedNamespaces())
-        || !view.releases().canFinalize(new Release(0, 7, 0));
+    return (isOpen && hasVerifiedNamespaces()) || view.releases().isNative();
   }
 
   /** Returns the kinds that get equal shares of the audits. */
@@ -50,12 +48,9 @@ public record AuditScope(ClusterView view, boolean isOpen) {
     return kinds().get(Math.floorMod(number, kinds().size()));
   }
 
-  /**
-   * Returns whether fields of maps are audited too. Any operator can clear an unsigned map, and at
-   * a database of 0.7.0 also a verified one.
-   */
+  /** Returns whether fields of maps are audited too. Any operator can clear an unsigned map. */
   public boolean includesMaps(Kind kind) {
-    return kind == Kind.VERIFIED && !view.releases().canFinalize(new Release(0, 8, 0));
+    return kind == Kind.VERIFIED && view.releases().isNative();
   }
 
   /** Returns the slots to which a client sends {@code write}. */

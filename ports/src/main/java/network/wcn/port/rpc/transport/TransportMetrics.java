@@ -143,16 +143,18 @@ public final class TransportMetrics {
     return peerClass.name().toLowerCase(Locale.ROOT);
   }
 
+  /** Returns the series of each method, at the index of its ID. */
   private CallMetrics[] series(String name, List<String> labels, Api api) {
-    return api.methods().stream()
-        .map(method -> {
-          List<String> all = with(labels, api, method);
-          List<String> key = new ArrayList<>(all);
-          key.add(name);
-          return calls.computeIfAbsent(
+    CallMetrics[] byId = new CallMetrics[api.methods().getLast().id() + 1];
+    for (RpcMethod method : api.methods()) {
+      List<String> all = with(labels, api, method);
+      List<String> key = new ArrayList<>(all);
+      key.add(name);
+      byId[method.id()] =
+          calls.computeIfAbsent(
               key, unused -> new CallMetrics(metrics, name, all.toArray(String[]::new)));
-        })
-        .toArray(CallMetrics[]::new);
+    }
+    return byId;
   }
 
   private void count(String name, List<String> labels) {

@@ -22,9 +22,9 @@ public record StoreFormat(String engine, int number) {
       Pattern.compile(" \\(needs release ([0-9]{1,2}\\.[0-9]{1,2}\\.0) or later\\)$");
 
   /**
-   * Returns the release in the mark of a finalized directory, whose FORMAT file has a line such as
-   * {@code wcn-rocksdb 2 (needs release 0.8.0 or later)}. Releases before 0.8.0 refuse any mark,
-   * and quote it in their error.
+   * Returns the release in the mark of a directory, whose FORMAT file has a line such as {@code
+   * wcn-rocksdb 2 (needs release 0.8.0 or later)}. Releases before 0.8.0 refuse any mark, and quote
+   * it in their error.
    */
   public static Optional<Release> markIn(String line) {
     Matcher mark = MARK.matcher(line);
@@ -51,8 +51,7 @@ public record StoreFormat(String engine, int number) {
     if (needed.isPresent()) {
       throw new StoreException(
           StoreException.Kind.FOREIGN,
-          "%s is finalized at release %s. Install that or a later one"
-              .formatted(directory, needed.get()));
+          "%s needs release %s. Install that or a later one".formatted(directory, needed.get()));
     }
     String[] words = withMark(text, Optional.empty()).split(" ", -1);
     boolean isWellFormed = words.length == 2 && words[1].matches("[1-9][0-9]{0,5}");

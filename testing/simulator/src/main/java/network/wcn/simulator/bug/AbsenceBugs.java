@@ -13,10 +13,10 @@ final class AbsenceBugs {
               "tombstonesArePurgedByTheClock",
               27,
               "RepairHistory",
-              "peer.isLegacy ? LegacyGc.NO_LIMIT : allowed",
-              "LegacyGc.NO_LIMIT"),
+              "peer.isReference ? ReferenceGc.NO_LIMIT : allowed",
+              "ReferenceGc.NO_LIMIT"),
           bug(
-              "onlyAntiEntropyRepairsMissedWrites",
+              "repairSkipsMissedWrites",
               3,
               "RepairSession",
               "case MERGE -> missed.add(new RepairReply.Row(key, record));",
@@ -37,7 +37,7 @@ final class AbsenceBugs {
                   "anOverloadedPeerIsTakenForTheReference",
                   23,
                   "RepairReply",
-                  "releases.finalized().isPresent()",
+                  "releases.isNative()",
                   "false")
               .under(Hazard.UNANSWERED_REPAIRS),
           bug("aHiddenFieldIsNotRepaired", 4, "FieldRepair", "!clearedAt.isNone()", "false"),

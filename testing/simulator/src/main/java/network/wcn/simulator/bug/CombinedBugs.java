@@ -54,7 +54,7 @@ final class CombinedBugs {
               "aReplicaJudgesItsOwnAbsence",
               18,
               "DatabaseGc",
-              "node.missed().ifPresent(update -> missed.addAll(update.reported()));",
+              "missed.addAll(node.missed().reported());",
               ""),
           bug(
               "aCoordinatorKeepsAFailedWriteToItself",

@@ -9,12 +9,7 @@ import network.wcn.simulator.world.World;
 final class FenceBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug(
-                  "anOldMachineIsServed",
-                  0,
-                  "ReleaseFence",
-                  "return Verdict.TOO_OLD;",
-                  "return Verdict.ADMITTED;")
+          bug("anOldMachineIsServed", 0, "ReleaseFence", "theirs.isBefore(oldest)", "false")
               .under(Hazard.OLD_MACHINE),
           bug(
                   "onlyCoordinatorsCheckKeySpaces",

@@ -51,12 +51,7 @@ final class KeyBugs {
                   "pendingUpdates.contains(request.selection().key())",
                   "pendingUpdates.size() < 0")
               .in(SimulationSettings.DEFAULT.withOperators(1)),
-          bug(
-                  "aLegacyTtlIsIgnored",
-                  9,
-                  "NoteConversion",
-                  "witness.isPresent() ? notes.ofMap()",
-                  "false ? notes.ofMap()")
+          bug("aTtlNoteIsIgnored", 9, "TtlNotes", "belongsToMap ? ofMap", "false ? ofMap")
               .under(Hazard.OLDER_HASHES),
           bug(
               "anExpiryIsNotMadeFinal",
@@ -82,16 +77,14 @@ final class KeyBugs {
                   "FieldFilter",
                   "!ofField.isExact() || isCopy(ofField)",
                   "!ofField.isExact()")
-              .under(Hazard.FORMAT_1_HEADERS),
+              .under(Hazard.OLDER_HASHES),
           bug(
                   "aLateGatewayGoesOnUsingNotes",
                   20,
-                  "FormatSwitch",
-                  "MapTtl.mapOfNote(operation.key()).isPresent()",
+                  "ModeSwitch",
+                  "mapOfNoteRead(operation).isPresent()",
                   "false")
               .under(Hazard.LATE_GATEWAYS),
-          bug("aRangeWriteIsNeverSwept", 3, "MapSweep", "!sweep.version.isNone()", "false")
-              .under(Hazard.RANGE_WRITES),
           bug(
                   "theFirstAcceptCommits",
                   0,

@@ -509,18 +509,6 @@ public final class SeededBugs {
               "fields"),
           bug("aMergedPageIsTooLong", 0, "MergedFields", "count == maxCount || ", ""),
           bug(
-              "comparedReplicasAreNotRepaired",
-              54,
-              "ShardComparison",
-              "if (isCovered && ",
-              "if (!isCovered && "),
-          bug(
-              "comparedReplicasHideTombstones",
-              40,
-              "ShardPage",
-              "!record.header().isRemembered(now)",
-              "!record.isLive(now)"),
-          bug(
               "replicasOfTheReferenceAreNotRepaired",
               8,
               "ReplicaState",

@@ -51,7 +51,6 @@ final class Application implements NetworkTime {
   private final UpdateQueues updates;
   private final Duration defaultTtl;
   private boolean hasAtomicKeys;
-  private boolean hasHeaderTtls;
   private long nextRefreshNanos;
 
   Application(
@@ -66,8 +65,7 @@ final class Application implements NetworkTime {
     this.clockErrorNanos = clockErrorNanos;
     this.clock = world.clocks.newClockAhead(clockErrorNanos);
     this.connections = new SimulatedClient(world, clock);
-    this.hasAtomicKeys = world.chain.hasAtomicKeys();
-    this.hasHeaderTtls = world.chain.isFinalized();
+    this.hasAtomicKeys = world.chain.isFinalized();
     this.nextRefreshNanos = random.nextLong(REFRESH_NANOS);
     this.defaultTtl =
         world.hasDefaultTtls() ? world.maxTtl.minusDays(random.nextInt(10)) : world.maxTtl;
@@ -78,7 +76,7 @@ final class Application implements NetworkTime {
             MAX_WAITING_UPDATES,
             SimulatedClient.POLICY.operationTimeout(),
             thresholds.cacheSlots(),
-            new DraftLimits(thresholds.rewrittenFields(), thresholds.stepFields()),
+            new DraftLimits(thresholds.stepFields()),
             world::nowNanos,
             this::onTimeout,
             random);
@@ -218,19 +216,13 @@ final class Application implements NetworkTime {
   /** Learns at once whether the release has been finalized. */
   void refresh() {
     if (world.chain.isFinalized()) {
-      onHeaderTtls();
+      onNativeMode();
     }
   }
 
   @Override
-  public void onHeaderTtls() {
+  public void onNativeMode() {
     hasAtomicKeys = true;
-    hasHeaderTtls = true;
-  }
-
-  @Override
-  public boolean hasHeaderTtls() {
-    return hasHeaderTtls;
   }
 
   boolean knowsOfAtomicKeys() {
@@ -240,7 +232,7 @@ final class Application implements NetworkTime {
   /** As in the real client, a use starts a refresh that is due, and gets the old answer. */
   @Override
   public boolean hasAtomicKeys() {
-    if (!hasHeaderTtls && world.nowNanos() >= nextRefreshNanos) {
+    if (!hasAtomicKeys && world.nowNanos() >= nextRefreshNanos) {
       nextRefreshNanos = world.nowNanos() + REFRESH_NANOS;
       world.after(10 * World.MILLI, this::refresh);
     }

@@ -6,11 +6,13 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.SimulationReport;
 import network.wcn.simulator.world.SimulatedChain;
+import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.World;
 
 /**
@@ -24,6 +26,7 @@ public final class CommandWorkload {
   private static final int APPLICATIONS = 3;
   private static final int KEYS = 2;
   private static final int MAX_STEPS_OF_CALLER = 5;
+  private static final long MAX_CONVERSION_DELAY_NANOS = 3 * World.SECOND;
   private static final long MAX_CALLER_GAP_NANOS = 400 * World.MILLI;
   private static final long POLL_NANOS = 50 * World.MILLI;
   private static final int MAX_POLLS = 40;
@@ -123,7 +126,6 @@ public final class CommandWorkload {
   private boolean finalizeIfDue() {
     if (world.chain.isFinalized()
         || world.scenario.isMixed()
-        || world.conditions.has(Hazard.RANGE_WRITES)
         || periodsBeforeFinalizing-- > 0
         || callerCount > 0) {
       return false;
@@ -132,6 +134,12 @@ public final class CommandWorkload {
     world.chain.finalizeRelease();
     if (!world.conditions.has(Hazard.LATE_GATEWAYS)) {
       applications.forEach(Application::refresh);
+    }
+    for (TestedKey key : keys) {
+      SimulatedNode node = world.nodes().get(random.nextInt(world.nodes().size()));
+      world.after(
+          random.nextLong(MAX_CONVERSION_DELAY_NANOS),
+          () -> node.convert(new MapKey(key.namespace, Gateway.KEY)));
     }
 
     return true;

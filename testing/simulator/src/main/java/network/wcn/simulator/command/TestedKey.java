@@ -76,7 +76,7 @@ final class TestedKey {
       this.application = application;
       this.step = step;
       this.guarantee = guarantee;
-      this.mayCapFieldTtls = !application.hasHeaderTtls();
+      this.mayCapFieldTtls = !application.knowsOfAtomicKeys();
       this.earliestMillis =
           isAtomic()
               ? unixMillis() - skewMillis()

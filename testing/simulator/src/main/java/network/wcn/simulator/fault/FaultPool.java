@@ -60,7 +60,6 @@ public final class FaultPool {
   private final Map<Integer, SimulatedDirectory> backups = new HashMap<>();
   private final Set<Integer> awaySlots = new TreeSet<>();
   private final Set<Integer> fullDiskSlots = new TreeSet<>();
-  private final Set<Integer> oldReleaseSlots = new TreeSet<>();
 
   /** Operators that have not caught up since the last rebuild, migration or clock correction. */
   private final Set<Integer> laggingSlots = new TreeSet<>();
@@ -79,10 +78,6 @@ public final class FaultPool {
   public FaultPool(World world) {
     this.world = world;
     this.random = world.splitRandom();
-    if (!world.scenario.isMixed() && !world.conditions.runsCommands() && random.nextInt(6) == 0) {
-      IntStream.range(0, random.nextInt(1, 4)).forEach(_ -> oldReleaseSlots.add(anySlot()));
-      oldReleaseSlots.forEach(slot -> database(slot).gc.disableFullRepair());
-    }
     List<Kind> supported =
         new ArrayList<>(Arrays.stream(Kind.values()).filter(this::isSupported).toList());
     Collections.shuffle(supported, random);
@@ -94,25 +89,20 @@ public final class FaultPool {
       }
     }
     this.kinds = supported.subList(0, Math.min(supported.size(), random.nextInt(3, 6)));
-    world.trace(() -> kinds + ", 0.5.0: " + oldReleaseSlots + ", " + world.scenario);
+    world.trace(() -> kinds + ", " + world.scenario);
   }
 
   /**
-   * Returns whether this network can recover from a kind of fault. Older servers do not survive a
-   * clock correction, and the reference cannot be the source of a rebuild.
+   * Returns whether this network can recover from a kind of fault. The reference does not survive a
+   * clock correction, and cannot be the source of a rebuild.
    */
   private boolean isSupported(Kind kind) {
     return switch (kind) {
       case ABSENCE, FULL_DISK, QUOTA -> true;
       case LOST_DISK, RESTORE, CORRUPTION -> !world.scenario.isMixed();
       case REPLACEMENT, GROWTH -> world.operators.size() > 3;
-      case CLOCK_STEP -> !hasOlderServers();
+      case CLOCK_STEP -> !world.scenario.isMixed();
     };
-  }
-
-  /** Returns whether some operators run the reference or 0.5.0. */
-  public boolean hasOlderServers() {
-    return world.scenario.isMixed() || !oldReleaseSlots.isEmpty();
   }
 
   public boolean hasClockSteps() {
@@ -346,7 +336,7 @@ public final class FaultPool {
   }
 
   private void recordCopyStart(List<Integer> members) {
-    mayUndoDeletes |= hasOlderServers() || !laggingSlots.isEmpty();
+    mayUndoDeletes |= world.scenario.isMixed() || !laggingSlots.isEmpty();
     laggingSlots.addAll(members);
   }
 

@@ -42,9 +42,6 @@ public final class Faults {
   /** The operators whose databases are in a {@linkplain #startLongOutage() long outage}. */
   private final Set<SimulatedOperator> away = new LinkedHashSet<>();
 
-  /** The operators that were away most recently, and may have missed deletes. */
-  private Set<SimulatedOperator> returned = Set.of();
-
   public Faults(World world) {
     this.world = world;
     this.random = world.splitRandom();
@@ -219,7 +216,6 @@ public final class Faults {
     if (world.scenario.breaksDisks()
         && away.isEmpty()
         && hasOtherCopies()
-        && !mayUndoDeletes(operator)
         && !world.isRebuilding()) {
       operator.database.loseData(/* wipesDisk= */ true);
       world.after(durationNanos, () -> startRebuild(operator));
@@ -228,16 +224,6 @@ public final class Faults {
 
   private boolean hasOtherCopies() {
     return world.operators.size() > 1;
-  }
-
-  /**
-   * Returns whether the loss of this disk could undo deletes. GC by timeout needs a majority that
-   * has neither missed a delete nor lost its data.
-   */
-  private boolean mayUndoDeletes(SimulatedOperator losingDisk) {
-    return !world.hasFullRepair()
-        && !returned.isEmpty()
-        && !isMinority(operator -> operator == losingDisk || returned.contains(operator));
   }
 
   private void crash(SimulatedNode node, long durationNanos) {
@@ -302,7 +288,6 @@ public final class Faults {
       operator.database.restart();
       startRebuild(operator);
     }
-    returned = Set.copyOf(away);
     away.clear();
   }
 

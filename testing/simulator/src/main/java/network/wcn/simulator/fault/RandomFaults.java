@@ -1,7 +1,6 @@
 package network.wcn.simulator.fault;
 
 import java.util.function.LongConsumer;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
 
@@ -26,7 +25,6 @@ public final class RandomFaults {
    * @param startClients lets the clients work for that many nanoseconds, without passing the time
    */
   public void run(LongConsumer startClients, Runnable afterRound) {
-    new SimulatedAntiEntropy(world).begin();
     for (int hours : world.scenario.pauseHours()) {
       faults.startLongOutage();
       work(startClients);

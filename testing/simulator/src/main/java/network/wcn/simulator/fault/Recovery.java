@@ -1,7 +1,7 @@
 package network.wcn.simulator.fault;
 
 import java.util.Optional;
-import network.wcn.domain.replication.comparison.ComparisonSchedule;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.workload.Convergence;
@@ -38,7 +38,7 @@ public record Recovery(World world, History history, Workload workload, Faults f
     }
     if (readKind == Scenario.ReadKind.NONE) {
       compact();
-      workload.pass(2 * ComparisonSchedule.CYCLE_SECONDS * World.SECOND);
+      workload.pass(2 * RepairHistory.PERIOD_SECONDS * World.SECOND);
     }
     // Reads must succeed even if one replica cannot store their repairs.
     SimulatedDatabase fullDatabase = world.operator(0).database;

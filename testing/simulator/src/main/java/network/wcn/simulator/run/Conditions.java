@@ -40,8 +40,7 @@ public record Conditions(
 
   /** Returns the conditions of a run with commands, whose thresholds the seed draws. */
   public static Conditions ofCommands(long seed, Set<Hazard> hazards) {
-    Thresholds thresholds =
-        Thresholds.draw(new SplittableRandom(~seed), hazards.contains(Hazard.RANGE_WRITES));
+    Thresholds thresholds = Thresholds.draw(new SplittableRandom(~seed));
     return new Conditions(/* runsCommands= */ true, hazards, thresholds, Set.of(), Log.NONE);
   }
 

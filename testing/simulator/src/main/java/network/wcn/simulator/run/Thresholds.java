@@ -8,37 +8,27 @@ import network.wcn.domain.draft.DraftLimits;
  * The sizes at which the product changes its behaviour. A run draws small ones, so that a map of a
  * few fields crosses them.
  *
- * @param rewrittenFields the largest map that is deleted, or gets a TTL, field by field
  * @param stepFields the largest map that one atomic step can read
  * @param pageEntries the most fields that a database returns in one call
  * @param callsInFlight how many parts of a batch a client sends at once
  * @param cacheSlots how many keys a client remembers for guessing
- * @param sweepDelayNanos how long a database waits before it stores a range write in the fields,
- *     and a node before it purges a map
+ * @param purgeDelayNanos how long a node waits before it purges a map
  */
 public record Thresholds(
-    int rewrittenFields,
-    int stepFields,
-    int pageEntries,
-    int callsInFlight,
-    int cacheSlots,
-    long sweepDelayNanos) {
+    int stepFields, int pageEntries, int callsInFlight, int cacheSlots, long purgeDelayNanos) {
   /** The values of the product, except that the pages hold only four fields. */
   public static final Thresholds DEFAULT =
       new Thresholds(
-          DraftLimits.DEFAULT.rewrittenFields(),
           DraftLimits.DEFAULT.stepFields(),
           /* pageEntries= */ 4,
           /* callsInFlight= */ 1_024,
           /* cacheSlots= */ 4_096,
           TimeUnit.SECONDS.toNanos(10));
 
-  /** Draws each threshold. No map gets a range write unless {@code hasRangeWrites}. */
-  public static Thresholds draw(SplittableRandom random, boolean hasRangeWrites) {
-    int smallMap = oneOf(random, 1, 2, 3);
+  /** Draws each threshold. */
+  public static Thresholds draw(SplittableRandom random) {
     int smallStep = oneOf(random, 4, 6, DEFAULT.stepFields);
     return new Thresholds(
-        hasRangeWrites ? smallMap : DEFAULT.rewrittenFields,
         smallStep,
         oneOf(random, 2, 4, 1_000),
         oneOf(random, 1, 2, DEFAULT.callsInFlight),

@@ -11,12 +11,12 @@ import network.wcn.simulator.run.SimulationException;
 
 /**
  * One operator that does not enforce the network's rules, so that its peers have to. Under {@link
- * Hazard#OLD_MACHINE} it runs 0.6.0 until it is upgraded. In any case, its view lacks the key
- * spaces.
+ * Hazard#OLD_MACHINE} it runs the previous release until it is upgraded. In any case, its view
+ * lacks the key spaces.
  */
 public final class OutdatedMachine {
   private static final int SLOT = 1;
-  private static final Optional<Release> OLD_RELEASE = Optional.of(new Release(0, 6, 0));
+  private static final Optional<Release> OLD_RELEASE = Optional.of(ReleaseFence.PREVIOUS);
 
   private final World world;
   private boolean isUpgraded;
@@ -51,7 +51,7 @@ public final class OutdatedMachine {
         && endpoint < world.operators.size()
         && world.operator(endpoint).nodes.stream()
             .anyMatch(node ->
-                new ReleaseFence(node.view().releases().finalized())
+                ReleaseFence.ofServer(node.view().releases().finalized())
                     .refusalOf(OLD_RELEASE)
                     .isPresent());
   }
@@ -78,7 +78,7 @@ public final class OutdatedMachine {
 
   /** Upgrades the old machine, if there is one and the network is finalized. */
   public void upgradeIfLate() {
-    if (runsOldRelease(SLOT) && world.operators.size() > SLOT && world.chain.hasAtomicKeys()) {
+    if (runsOldRelease(SLOT) && world.operators.size() > SLOT && world.chain.isFinalized()) {
       world.trace(() -> "operator " + SLOT + " is upgraded");
       isUpgraded = true;
       for (SimulatedNode node : world.operator(SLOT).nodes) {

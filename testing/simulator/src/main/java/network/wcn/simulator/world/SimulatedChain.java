@@ -44,7 +44,7 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.simulator.run.Hazard;
 
 /**
@@ -72,7 +72,6 @@ public final class SimulatedChain {
   // The settings consist of an index into the placements, and a byte with these flags.
   private static final int FINALIZED = 1;
   private static final int HAS_KEY_SPACE = 2;
-  private static final int HAS_ATOMIC_KEYS = 4;
 
   private static final long MAX_EVENT_DELAY_NANOS = 900 * World.MILLI;
   private static final long LATE_EVENT_DELAY_NANOS = 12 * World.SECOND;
@@ -111,10 +110,8 @@ public final class SimulatedChain {
     this.migrationConcurrency = List.of(0, 1, 10).get(world.splitConditionRandom().nextInt(3));
     boolean isFinalizedLater =
         world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
-    boolean hasFormat1 =
-        world.conditions.has(Hazard.FORMAT_1_HEADERS) || world.conditions.has(Hazard.RANGE_WRITES);
     if (world.conditions.runsCommands() && !world.scenario.isMixed()) {
-      this.flags = hasFormat1 ? HAS_ATOMIC_KEYS : isFinalizedLater ? 0 : FINALIZED;
+      this.flags = isFinalizedLater ? 0 : FINALIZED;
     } else if (world.kind == World.Kind.WITH_OUTAGES) {
       this.flags = FINALIZED; // Until then, a read may need every replica.
     }
@@ -150,11 +147,6 @@ public final class SimulatedChain {
         4096,
         Math.min(ReplicaSet.MIN_SIZE, world.settings.operators()),
         Bytes.of((byte) (placements.size() - 1), (byte) flags));
-  }
-
-  /** Returns whether at least release 0.7.0 is finalized. */
-  public boolean hasAtomicKeys() {
-    return (flags & (FINALIZED | HAS_ATOMIC_KEYS)) != 0;
   }
 
   public boolean isFinalized() {
@@ -246,7 +238,7 @@ public final class SimulatedChain {
   /** Returns the reader of an operator's nodes, which may belong to the {@link OutdatedMachine}. */
   ClusterViewReader readerOf(int slot) {
     return reader(
-        (world.outdated.runsOldRelease(slot) ? FINALIZED | HAS_ATOMIC_KEYS : 0)
+        (world.outdated.runsOldRelease(slot) ? FINALIZED : 0)
             | (world.outdated.missesKeySpaces(slot) ? HAS_KEY_SPACE : 0));
   }
 
@@ -344,11 +336,8 @@ public final class SimulatedChain {
       implements ContractDataReader {
     @Override
     public NetworkReleases releases(ContractSettings settings) {
-      if (has(settings, FINALIZED)) {
-        return NetworkReleases.NONE.finalizing(new Release(0, 8, 0));
-      }
-      return has(settings, HAS_ATOMIC_KEYS)
-          ? NetworkReleases.NONE.finalizing(new Release(0, 7, 0))
+      return has(settings, FINALIZED)
+          ? NetworkReleases.NONE.finalizing(ReleaseFence.OWN)
           : NetworkReleases.NONE;
     }
 

@@ -43,9 +43,7 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.replication.handler.DiskAdmission;
-import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
@@ -69,8 +67,6 @@ public final class SimulatedDatabase {
   private static final int PAGE_BYTES = 1 << 16;
   private static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
   private static final SignatureCheck SIGNATURES = new SignatureCheck(SimulatedSignatures.SCHEME);
-
-  private static final long MAX_SWEEP_DELAY_NANOS = 600 * World.SECOND;
 
   private final World world;
   public boolean runsReference;
@@ -107,10 +103,7 @@ public final class SimulatedDatabase {
     this.world = world;
     this.runsReference = runsReference;
     this.clock = world.clocks.newClock();
-    this.store =
-        new SimulatedStore(
-            () -> this.runsReference,
-            () -> world.after(world.conditions.thresholds().sweepDelayNanos(), this::sweep));
+    this.store = new SimulatedStore(() -> this.runsReference);
     this.disk = new SimulatedDisk(store::sizeBytes);
     this.gc = new SimulatedGc(world, this);
     int pageEntries = world.conditions.thresholds().pageEntries();
@@ -416,20 +409,6 @@ public final class SimulatedDatabase {
     undecided.clear();
   }
 
-  /**
-   * Runs each pending {@link MapSweep}, and retries later if this database is down or its disk is
-   * full.
-   */
-  private void sweep() {
-    if (!MapSweep.listedIn(store).stream().allMatch(sweep -> isUp && sweepToEnd(sweep))) {
-      world.after(
-          Math.max(
-              world.conditions.thresholds().sweepDelayNanos(),
-              Math.min(world.remainingIdleNanos(), MAX_SWEEP_DELAY_NANOS)),
-          this::sweep);
-    }
-  }
-
   public long gcUnixSeconds() {
     return gc.tick().expirySeconds();
   }
@@ -440,19 +419,6 @@ public final class SimulatedDatabase {
     var step = (ReplicaStep.Read) handler.handle(ReplicaMessages.toWire(request, 0), millis);
     ReplicaReply reply = new ReplicaReply.Answered(step.answer(store, () -> false, millis));
     return (ReplicaMetadata.OfFields) reply.metadata().orElseThrow();
-  }
-
-  private boolean sweepToEnd(MapSweep sweep) {
-    MapSweep.Page page = sweep.nextPage(store);
-    boolean isStored =
-        page.writes().entrySet().stream().allMatch(each -> write(each.getKey(), each.getValue()));
-    boolean hasEnded =
-        isStored
-            && page.next()
-                .map(this::sweepToEnd)
-                .orElseGet(() -> write(sweep.entryKey(), sweep.entryTombstone()));
-    sync();
-    return hasEnded;
   }
 
   private DiskAdmission admission(Function<RecordKey, Optional<StoredRecord>> stored) {
@@ -470,18 +436,6 @@ public final class SimulatedDatabase {
             && FutureVersions.blocks(request, store, now, latestWriteSeconds)
         ? StorageResponse.of(FutureVersions.REFUSAL)
         : response;
-  }
-
-  /** Returns one page of a shard's hashes, for anti-entropy. */
-  ShardPage page(ShardPage.Request request) {
-    ShardPage.Builder page = new ShardPage.Builder(request);
-    for (Map.Entry<RecordKey, StoredRecord> entry : store.content().entrySet()) {
-      if (ShardId.of(entry.getKey().key()).equals(request.shard())
-          && !page.add(entry.getKey(), entry.getValue())) {
-        break;
-      }
-    }
-    return page.build();
   }
 
   private void afterSync(Runnable then) {

@@ -26,7 +26,6 @@ public final class SimulatedGc {
   private DatabaseGc gc;
   private long startNanos;
   private long newestWriteSeconds;
-  private boolean runsOldRelease;
 
   SimulatedGc(World world, SimulatedDatabase database) {
     this.world = world;
@@ -44,13 +43,8 @@ public final class SimulatedGc {
     restartWith(GcState.lastUsedAt(database.clock.unixSeconds()));
   }
 
-  /** Behaves like 0.5.0 from now on: takes no part in full repair, and runs GC by timeout. */
-  public void disableFullRepair() {
-    runsOldRelease = true;
-  }
-
   boolean supportsFullRepair() {
-    return !database.runsReference && !runsOldRelease;
+    return !database.runsReference;
   }
 
   /** Returns whether the database reports having caught up, for the keyspace that is in force. */
@@ -142,10 +136,7 @@ public final class SimulatedGc {
                       .toList())
               ? gc.status()
               : new RepairReply.Failed("the disk is full");
-      case RepairRequest.RepairNow _,
-          RepairRequest.GetMissed _,
-          RepairRequest.Rebuild _,
-          RepairRequest.Finalize _ ->
+      case RepairRequest.RepairNow _, RepairRequest.GetMissed _ ->
           throw new IllegalStateException("no simulated node sends " + request);
     };
   }

@@ -25,12 +25,12 @@ import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -404,7 +404,8 @@ public final class SimulatedNode {
     }
     Consumer<DirectRefusal> refuse =
         reason -> {
-          DirectRights.repairAfter(reason, direct.request().operation()).ifPresent(this::repair);
+          DirectRights.repairAfter(reason, direct.request().operation())
+              .ifPresent(read -> repair(read, _ -> {}));
           answer.accept(StorageResponse.of(reason.refusal()));
         };
     switch (DirectRights.check(
@@ -446,9 +447,6 @@ public final class SimulatedNode {
             Optional<Refusal> refusal = refusal(request);
             if (refusal.isPresent()) {
               answer.accept(StorageResponse.of(refusal.get()));
-            } else if (world.outdated.runsOldRelease(slot)
-                && request.operation() instanceof Operation.OfKey) {
-              answer.accept(ReplicaMessages.NOT_UNDERSTOOD);
             } else if (mayUseDatabase()) {
               database.serve(request, answer);
             } else if (database.isUp() && !database.isSuspended()) {
@@ -497,11 +495,6 @@ public final class SimulatedNode {
     new ReferenceCoordinator(
             operation, view.primaryReplicas(ShardId.of(operation.key())).slots(), caller, answer)
         .begin();
-  }
-
-  /** Reads a record so that all replicas that lag are repaired. */
-  void repair(Operation.RecordRead read) {
-    repair(read, _ -> {});
   }
 
   void repair(Operation.RecordRead read, Consumer<StorageResponse> answer) {
@@ -553,6 +546,14 @@ public final class SimulatedNode {
 
   void setLease(Optional<CaughtUpLease> newest) {
     lease = newest;
+  }
+
+  /** Converts a map as the background pass does, if this node knows of native mode. */
+  public void convert(MapKey map) {
+    Operation read = new Operation.Get(MapTtl.noteOf(map));
+    if (isUp() && !isClockWrong() && view.releases().isNative()) {
+      run(read, Coordination.of(read, context(read), view), _ -> {});
+    }
   }
 
   /** Frees the space of a deleted or expired map, if this node's operator still holds it. */

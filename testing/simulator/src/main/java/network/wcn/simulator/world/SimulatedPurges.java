@@ -24,7 +24,7 @@ final class SimulatedPurges {
       isScheduled = true;
       world.after(
           Math.max(
-              world.conditions.thresholds().sweepDelayNanos(),
+              world.conditions.thresholds().purgeDelayNanos(),
               Math.min(world.remainingIdleNanos(), MAX_DELAY_NANOS)),
           this::purgeDueMaps);
     }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.MissedWrites;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.Neighbours;
@@ -51,7 +50,7 @@ final class SimulatedReports {
     }
     Moment now = node.now();
     reports
-        .ask(connected.keySet(), node.slot, releases(), now)
+        .ask(connected.keySet(), node.slot, node.view().releases(), now)
         .forEach((source, request) ->
             reports.onReply(
                 source,
@@ -59,13 +58,6 @@ final class SimulatedReports {
                 now,
                 Objects.requireNonNull(connected.get(source)).reports().answer(request)));
     return reports.nextDelivery(neighbours, now);
-  }
-
-  /** Some schedules run legacy servers under a finalized view, which a real network rules out. */
-  private NetworkReleases releases() {
-    return world.nodes().stream().allMatch(other -> other.database().gc.supportsFullRepair())
-        ? node.view().releases()
-        : NetworkReleases.NONE;
   }
 
   private RepairReply answer(RepairRequest.GetMissed request) {

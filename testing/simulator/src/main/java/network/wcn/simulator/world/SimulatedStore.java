@@ -25,7 +25,6 @@ import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
-import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.handler.PurgeList;
 import network.wcn.domain.replication.reads.FieldSummaries;
 
@@ -49,15 +48,13 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
-  private final Runnable whenSweepIsListed;
   final FieldSummaries summaries = new FieldSummaries(/* segmentFields= */ 2);
   Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
   private int writesSinceStart;
 
-  SimulatedStore(BooleanSupplier runsReference, Runnable whenSweepIsListed) {
-    this.whenSweepIsListed = whenSweepIsListed;
+  SimulatedStore(BooleanSupplier runsReference) {
     this.runsReference = runsReference;
   }
 
@@ -70,14 +67,8 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     return writesSinceStart;
   }
 
-  /**
-   * Stores one batch, together with the entries of the sweeps and purges that it makes necessary.
-   */
+  /** Stores one batch, together with the entries of the purges that it makes necessary. */
   private void commit(List<Write> writes) {
-    List<MapSweep> sweeps =
-        writes.stream()
-            .flatMap(write -> MapSweep.neededFor(write.key, write.incoming).stream())
-            .toList();
     List<Write> batch = new ArrayList<>(writes);
     writes.forEach(write ->
         PurgeList.entriesFor(write.key, write.incoming)
@@ -97,7 +88,6 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     } else {
       mergeAsEngine(batch, newest);
     }
-    sweeps.forEach(_ -> whenSweepIsListed.run());
     batch.forEach(write -> summaries.onStored(write.key, write.incoming.header()));
     if (batch.size() > writes.size()) {
       whenPurgeIsListed.run();

@@ -65,10 +65,7 @@ public final class World {
   /** How many operations clients have completed without a coordinator. */
   public long directAnswers;
 
-  /**
-   * The full repair of each operator. Empty for even seeds of most simulations, whose nodes then
-   * behave like releases before 0.6.0.
-   */
+  /** The full repair of each operator. */
   private final List<SimulatedFullRepair> repairs = new ArrayList<>();
 
   private long lastRunId;
@@ -151,32 +148,21 @@ public final class World {
         new Clocks(
             queue,
             random.split(),
-            !conditions.runsCommands()
-                || (conditions.has(Hazard.SERVER_CLOCK_SKEW)
-                    && !conditions.has(Hazard.FORMAT_1_HEADERS)));
+            !conditions.runsCommands() || conditions.has(Hazard.SERVER_CLOCK_SKEW));
     this.network = new Links(queue, random.split(), settings, outdated::isRefusedBetween);
     this.chain = new SimulatedChain(this, random.split());
     for (int slot = 0; slot < settings.operators(); slot++) {
       operators.add(new SimulatedOperator(this, slot));
     }
     nodes().forEach(SimulatedNode::sampleClocks);
-    if (kind == Kind.WITH_ABSENCES
-        || kind.isSerial()
-        || conditions.runsCommands()
-        || seed % 2 != 0) {
-      for (int slot = 0; slot < settings.operators(); slot++) {
-        repairs.add(new SimulatedFullRepair(this, slot));
-      }
+    for (int slot = 0; slot < settings.operators(); slot++) {
+      repairs.add(new SimulatedFullRepair(this, slot));
     }
   }
 
   /** Other kinds of run last longer than a default TTL, which the model of a key does not know. */
   public boolean hasDefaultTtls() {
     return kind == Kind.KEYS && conditions.has(Hazard.DEFAULT_TTLS);
-  }
-
-  public boolean hasFullRepair() {
-    return !repairs.isEmpty();
   }
 
   /** Returns what an operator's status says about missed writes. */

@@ -15,15 +15,12 @@ import network.wcn.simulator.run.SimulationSettings;
 import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
-import network.wcn.simulator.world.SimulatedAntiEntropy;
 import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedKeys;
 import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.World;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that the end of a run reports no broken promise where the network keeps them all. */
 public class RecoveryTest {
@@ -56,20 +53,6 @@ public class RecoveryTest {
   void writeAValue() {
     workload.run(write, _ -> {});
     workload.pass(Recovery.SETTLING_NANOS);
-  }
-
-  /** One replica took a deletion that failed, and has not compacted since. */
-  @ParameterizedTest
-  @EnumSource(names = {"RECORDS", "NONE"})
-  void aForgottenTombstoneIsCompactedBeforeReplicasHaveToBeEqual(Scenario.ReadKind way) {
-    StoredRecord tombstone = StoredRecord.tombstone(new RecordVersion(version.micros() + 1));
-    database(1).load(List.of(new SimulatedDatabase.ExportedRecord(KEY, tombstone)));
-    workload.pass(2 * DAY_SECONDS * World.SECOND);
-    new SimulatedAntiEntropy(world).begin();
-
-    recovery.healAndVerify(way);
-
-    assertEquals(write.incoming(), stored(1));
   }
 
   /** Replica 0, whose disk is full during the last reads, has missed the write. */

@@ -22,8 +22,7 @@ final class ModelledServers implements ReferenceServers {
   private final long nowUnixSeconds;
 
   ModelledServers(int running, long nowUnixSeconds) {
-    this.stores =
-        Stream.generate(() -> new SimulatedStore(() -> true, () -> {})).limit(running).toList();
+    this.stores = Stream.generate(() -> new SimulatedStore(() -> true)).limit(running).toList();
     this.nowUnixSeconds = nowUnixSeconds;
   }
 

@@ -144,11 +144,6 @@ public final class GcService {
     return TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - startNanos);
   }
 
-  /** Returns whether some shards were recently copied from the reference, without tombstones. */
-  public boolean hasReferenceOrigin() {
-    return origin.get().isRecent(clock.unixSeconds());
-  }
-
   public synchronized GcState state() {
     return gc.state();
   }

@@ -35,11 +35,7 @@ final class LocalUpdates {
     pending.merge(key, 1, Integer::sum);
     committer.submit(
         new LocalKeyDecision(
-            update.request(),
-            update.hasHeaderTtls(),
-            update.database(),
-            update.nowUnixSeconds(),
-            unixMillis()),
+            update.request(), update.database(), update.nowUnixSeconds(), unixMillis()),
         call.deadline(),
         response -> {
           finish(key);

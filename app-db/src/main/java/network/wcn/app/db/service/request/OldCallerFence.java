@@ -10,14 +10,13 @@ import network.wcn.port.rpc.PeerFence;
 import network.wcn.port.rpc.RpcTransport;
 
 /**
- * Keeps an operator's outdated node away from its database, once another of its nodes has reported
- * that the network is finalized. Such a node reaches no other replica, so it must not lead repairs
- * or serve nearest reads.
+ * Keeps an operator's outdated node away from its database. Such a node reaches no other replica,
+ * so it must not lead repairs or serve nearest reads.
  */
 public final class OldCallerFence implements PeerFence {
   private final RpcTransport transport;
   private final FinalizedFile finalized;
-  private volatile ReleaseFence rule = new ReleaseFence(Optional.empty());
+  private volatile Optional<ReleaseFence> rule = Optional.empty();
 
   public OldCallerFence(RpcTransport transport, FinalizedFile finalized) {
     this.transport = transport;
@@ -26,7 +25,8 @@ public final class OldCallerFence implements PeerFence {
 
   /** Adopts the saved release, and ends the connections that it rules out. */
   public void refresh() {
-    ReleaseFence next = new ReleaseFence(finalized.ofNetwork());
+    Optional<ReleaseFence> next =
+        Optional.of(ReleaseFence.ofServer(finalized.releases().finalized()));
     if (!next.equals(rule)) {
       rule = next;
       transport.addFence(this);
@@ -35,6 +35,8 @@ public final class OldCallerFence implements PeerFence {
 
   @Override
   public Optional<String> refusal(PeerId peer, Api api, Optional<Release> announced) {
-    return api == Api.DATABASE ? rule.refusalOf(announced) : Optional.empty();
+    return api == Api.DATABASE
+        ? rule.flatMap(fence -> fence.refusalOf(announced))
+        : Optional.empty();
   }
 }

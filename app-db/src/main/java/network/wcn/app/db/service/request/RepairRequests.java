@@ -127,9 +127,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   private void serve(InboundCall call, RepairRequest request) {
     switch (request) {
       case RepairRequest.GetStatus _ -> answer(call, gc.status());
-      case RepairRequest.CheckIn node -> checkIn(call, node);
-      case RepairRequest.Finalize(Release release) ->
-          threads.execute(FatalErrors.reporting(() -> answer(call, finalizeAt(release))));
+      case RepairRequest.CheckIn node -> answer(call, gc.checkIn(node));
       case RepairRequest.RepairNow _ -> answer(call, gc.requestRepair());
       case RepairRequest.Begin _ -> answer(call, runUnlessRebuilding(gc::status));
       case RepairRequest.GetMissed _ ->
@@ -137,40 +135,23 @@ public final class RepairRequests implements RpcService, AutoCloseable {
       case RepairRequest.Hash hash -> answerLater(call, () -> scan.hash(hash));
       case RepairRequest.Read read -> answerLater(call, () -> scan.read(read));
       case RepairRequest.Store(var rows) -> answerLater(call, () -> store(rows));
-      case RepairRequest.Rebuild _ -> answerLater(call, this::rebuild);
     }
   }
 
   private void followFinalized(RepairRequest.CheckIn node) {
     node.releases()
         .flatMap(ServerReleases::finalized)
-        .filter(finalized::isNewToNetwork)
+        .filter(finalized::isNew)
         .ifPresent(
             release -> threads.execute(FatalErrors.reporting(() -> adoptFinalized(release))));
-  }
-
-  private void checkIn(InboundCall call, RepairRequest.CheckIn node) {
-    // A node that reports no release runs 0.6.0. It does not know that shards copied from the
-    // reference lack tombstones, so its repairs would restore deleted values.
-    boolean isUnsafe = node.releases().isEmpty() && gc.hasReferenceOrigin();
-    answer(call, isUnsafe ? new RepairReply.Unsupported() : gc.checkIn(node));
   }
 
   /** Adopts the network's finalized release, and exits if this server is too old for that. */
   private void adoptFinalized(Release release) {
     try {
-      finalized.adoptFromNetwork(release);
+      finalized.adopt(release);
     } catch (TooOldException e) {
       EntryPoint.fail(e);
-    }
-  }
-
-  private RepairReply finalizeAt(Release release) {
-    try {
-      finalized.finalizeAt(release);
-      return gc.status();
-    } catch (TooOldException _) {
-      return new RepairReply.Failed("it runs a release before " + release);
     }
   }
 
@@ -222,13 +203,6 @@ public final class RepairRequests implements RpcService, AutoCloseable {
     boolean isRefused =
         committer.submitAll(merges).join().filter(why -> !why.isInvalid()).isPresent();
     return isRefused ? new RepairReply.Failed("the database refuses writes") : gc.status();
-  }
-
-  private RepairReply rebuild() {
-    log.warn(
-        "The other replicas have purged tombstones while this database was away. It is being rebuilt, so that deleted records do not come back");
-    store.missing().markIncomplete();
-    return gc.requestRepair();
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import network.wcn.app.base.memory.LargeTransfers;
@@ -18,34 +19,25 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.ShardChange;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.port.rpc.LinkException;
-import network.wcn.port.storage.ExportCursor;
-import network.wcn.port.storage.ExportedRecord;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ShardChangeCodec;
-import network.wcn.wire.storage.ShardPageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Exports, imports, compares and drops whole shards, when nodes migrate or repair them.
+ * Exports, imports and drops whole shards, when nodes migrate or repair them.
  *
  * <p>At most {@value #MAX_CONCURRENT} transfers of each method run at once. The limit is per
- * method, so that our nodes need not wait for operators that read slowly. Further transfers wait,
- * except comparisons, which are refused.
+ * method, so that our nodes need not wait for operators that read slowly. Further transfers wait.
  *
  * @see "docs/internals/protocol.md#our-extensions"
  */
@@ -83,12 +75,12 @@ public final class BulkTransfers {
       UnaryOperator<MissingShards> mergeMissingShards,
       RebuildListener listener,
       ShardDrops drops,
-      Supplier<Optional<Release>> finalizedByNetwork) {
+      BooleanSupplier isNative) {
     this.drops = drops;
     this.store = store;
     this.missing = missing;
     this.mergeMissingShards = mergeMissingShards;
-    this.exports = new DataExport(store, missing, drops, finalizedByNetwork, largeTransfers);
+    this.exports = new DataExport(store, missing, drops, isNative, largeTransfers);
     this.imports = new DataImport(committer, signatures, listener);
   }
 
@@ -96,10 +88,6 @@ public final class BulkTransfers {
   public void serve(InboundStream stream) {
     Semaphore permits =
         permitsByMethod.computeIfAbsent(stream.method(), _ -> new Semaphore(MAX_CONCURRENT));
-    if (stream.method().equals(StorageMethod.COMPARE) && permits.availablePermits() == 0) {
-      stream.frames().close(); // The caller skips this replica, and retries in some hours.
-      return;
-    }
     try {
       permits.acquire();
       try {
@@ -124,12 +112,6 @@ public final class BulkTransfers {
         imports.serve(frames);
       } else if (method.equals(StorageMethod.FORGET)) {
         answer(frames, frame -> DataTransferCodec.encodeOutcome(dropShards(frame)));
-      } else if (method.equals(StorageMethod.COMPARE)) {
-        answer(
-            frames,
-            frame ->
-                ShardPageCodec.encodePage(
-                    largeTransfers.read(() -> hashPage(ShardPageCodec.decodeRequest(frame)))));
       } else if (method.equals(StorageMethod.MISSING_SHARDS)) {
         answer(frames, frame -> mergeMissingShards.apply(MissingShards.fromBytes(frame)).toBytes());
       }
@@ -167,15 +149,11 @@ public final class BulkTransfers {
 
   private Optional<Refusal> dropShards(Bytes frame) {
     try {
-      Optional<ShardChange> change = ShardChangeCodec.decode(frame);
-      if (change.isEmpty()) {
-        // The request is from a node of 0.5.0, which never reports that the operator has regained a
-        // shard. So delete the records without marking the shards as moved away.
-        deleteShards(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.fromBytes(frame)));
-      } else if (change.get().deletesRecords()) {
-        deleteShards(change.get());
+      ShardChange change = ShardChangeCodec.decode(frame);
+      if (change.deletesRecords()) {
+        deleteShards(change);
       } else {
-        drops.note(change.get());
+        drops.note(change);
       }
       return Optional.empty();
     } catch (MalformedMessageException | IllegalArgumentException e) {
@@ -187,24 +165,5 @@ public final class BulkTransfers {
           .log("Could not remove shards");
       return Optional.of(StoreRefusals.of(fault));
     }
-  }
-
-  /** Returns hashes of a shard's records, by which nodes find replicas that differ. */
-  private ShardPage hashPage(ShardPage.Request request) {
-    if (missing.get().shards().contains(request.shard())
-        || drops.movedAway().contains(request.shard())) {
-      throw new IllegalArgumentException("missing or dropped shards cannot be compared");
-    }
-    ShardPage.Builder page = new ShardPage.Builder(request);
-    ShardSet.Range shard = new ShardSet.Range(request.shard(), request.shard());
-    Optional<RecordKey> from =
-        request.after().filter(key -> ShardId.of(key.key()).equals(request.shard()));
-    try (ExportCursor cursor = store.export(PositionRange.of(shard), from)) {
-      Optional<ExportedRecord> next = cursor.next();
-      while (next.isPresent() && page.add(next.get().key(), next.get().record())) {
-        next = cursor.next();
-      }
-    }
-    return page.build();
   }
 }

@@ -3,6 +3,7 @@ package network.wcn.app.db.service.transfer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.app.db.service.commit.StoreRefusals;
@@ -12,7 +13,6 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.storage.ExportCursor;
@@ -52,16 +52,16 @@ final class DataExport {
   private final RecordStore store;
   private final Supplier<MissingShards> missing;
   private final ShardDrops drops;
-  private final Supplier<Optional<Release>> finalizedByNetwork;
+  private final BooleanSupplier isNative;
   private final LargeTransfers largeExports;
 
   DataExport(
       RecordStore store,
       Supplier<MissingShards> missing,
       ShardDrops drops,
-      Supplier<Optional<Release>> finalizedByNetwork,
+      BooleanSupplier isNative,
       LargeTransfers largeExports) {
-    this.finalizedByNetwork = finalizedByNetwork;
+    this.isNative = isNative;
     this.largeExports = largeExports;
     this.drops = drops;
     this.store = store;
@@ -106,8 +106,6 @@ final class DataExport {
   /**
    * Returns why the caller would not get a complete copy. Requests from {@code wcn db export} and
    * {@code import} have neither a shard set nor a keyspace version, and ignore dropped shards.
-   * Until the first migration, the rebuilds and backups of 0.7.0 look the same, so they are refused
-   * only once that release is kept out.
    */
   private Optional<Refusal> refusalOf(ReadDataRequest request) {
     ShardSet shards = request.shards();
@@ -118,10 +116,9 @@ final class DataExport {
     if (lacksShards && !request.allowsIncomplete()) {
       return Optional.of(Refusal.refilling());
     }
-    ReleaseFence fence = new ReleaseFence(finalizedByNetwork.get());
-    return isFromNode || fence.mark().isEmpty()
+    return isFromNode || !isNative.getAsBoolean()
         ? Optional.empty()
-        : fence.refusalOfSwitch().map(Refusal::unauthorized);
+        : Optional.of(Refusal.unauthorized(ReleaseFence.NO_SWITCH));
   }
 
   private void sendRecords(Sender sender, ReadDataRequest request) {

@@ -29,8 +29,7 @@ import network.wcn.wire.storage.DataTransferCodec;
  * Byzantine operator could stop every copy.
  *
  * <p>A node of the reference passes on {@linkplain ReferenceRecords#isAmbiguousDelete ambiguous
- * deletes}, which must not be stored. Our nodes mark their transfers, but before 0.8.0 only in the
- * last frame. So the deletes of an unmarked transfer wait for its end.
+ * deletes}, which must not be stored. Our nodes mark the first frame of their transfers.
  *
  * <p>A full disk does not end the transfer, because later records may delete values. The database
  * stores what it can, and reports the lack of space at the end.
@@ -45,21 +44,9 @@ final class DataImport {
   private static final int BATCH_BYTES = 2 << 20;
   private static final int MAX_BATCHES_IN_FLIGHT = 2;
 
-  /**
-   * Bounds the deletes that wait. An older node of ours that sends more has to repeat its transfer.
-   */
-  private static final int MAX_WAITING_BYTES = 16 << 20;
-
-  private static final int HEAP_BYTES_PER_DELETE = 256;
-
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
   private final RebuildListener listener;
-
-  /**
-   * Set once an older node of ours has sent too many deletes, until a node of the reference calls.
-   */
-  private volatile boolean servesOlderNode;
 
   DataImport(GroupCommitter committer, SignatureGuard signatures, RebuildListener listener) {
     this.signatures = signatures;
@@ -91,8 +78,6 @@ final class DataImport {
     private Optional<Refusal> failure = Optional.empty();
 
     private boolean isMarked;
-    private final List<Merge> waitingDeletes = new ArrayList<>();
-    private long waitingBytes;
     private final Queue<CompletableFuture<Optional<Refusal>>> inFlight = new ArrayDeque<>();
 
     Optional<Refusal> receive(FrameStream frames) {
@@ -105,10 +90,8 @@ final class DataImport {
         DataItem item;
         try {
           item = DataTransferCodec.decodeItem(payload.get());
-          if (frameCount == 0 || item instanceof DataItem.Done) {
-            isMarked =
-                DataTransferCodec.isMarked(payload.get())
-                    || (servesOlderNode && item instanceof DataItem.Frame);
+          if (frameCount == 0) {
+            isMarked = DataTransferCodec.isMarked(payload.get());
           }
           if (item instanceof DataItem.Frame frame) {
             add(frame);
@@ -136,16 +119,6 @@ final class DataImport {
                 "Done announces %s frames, %s came"
                     .formatted(Long.toUnsignedString(done.frameCount()), frameCount)));
       }
-      if (isMarked) {
-        if (waitingBytes > MAX_WAITING_BYTES) {
-          servesOlderNode = true;
-          return Optional.of(
-              Refusal.network("the transfer has to be repeated to store its deletes"));
-        }
-        batch.addAll(waitingDeletes);
-      } else {
-        servesOlderNode = false;
-      }
       flush();
       awaitAllBut(0);
       Optional<Refusal> refusal =
@@ -163,17 +136,11 @@ final class DataImport {
       frameCount++;
       merge.ifPresent(each -> shardIndexes.set(ShardId.of(each.key().key()).index()));
       // A frame with version 0 yields no record, because such a write never takes effect.
-      merge.filter(signatures::mayStore).ifPresent(this::enqueue);
+      merge
+          .filter(signatures::mayStore)
+          .filter(each -> isMarked || !ReferenceRecords.isAmbiguousDelete(each.incoming().header()))
+          .ifPresent(batch::add);
       batchBytes += frame.key().size() + frame.value().size();
-    }
-
-    private void enqueue(Merge merge) {
-      if (isMarked || !ReferenceRecords.isAmbiguousDelete(merge.incoming().header())) {
-        batch.add(merge);
-      } else if (waitingBytes <= MAX_WAITING_BYTES) {
-        waitingDeletes.add(merge);
-        waitingBytes += HEAP_BYTES_PER_DELETE + merge.key().sizeBytes();
-      }
     }
 
     /** Submits the current batch, once fewer than the maximum number of batches are in flight. */

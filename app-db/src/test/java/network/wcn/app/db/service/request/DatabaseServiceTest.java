@@ -33,7 +33,6 @@ import network.wcn.app.db.switching.LocalTransfers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LegacyTtl;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
@@ -137,7 +136,7 @@ class DatabaseServiceTest {
             told -> told,
             RebuildListener.NONE,
             ShardDrops.NONE,
-            Optional::empty),
+            () -> false),
         new SwitchRouter(Optional::empty, new LocalTransfers(), store, readers, committer, metrics),
         RebuildListener.NONE,
         () -> clockUnixMillis * 1_000,
@@ -232,8 +231,7 @@ class DatabaseServiceTest {
     CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
     sync = slowSync;
 
-    var _ =
-        begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS, true), 0));
+    var _ = begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS), 0));
     RecordedCall reading = begin(read);
     ask(GET);
     slowSync.complete(true);
@@ -270,11 +268,7 @@ class DatabaseServiceTest {
   private static KeyDraft draftOf(KeySelection selection, StorageResponse response) {
     KeyView view = metadataOf(ReplicaMetadata.OfKey.class, response).view();
     return new KeyDraft(
-        new LoadedKey(
-            selection,
-            view.snapshot(NOW_SECONDS).at(NOW_SECONDS * 1_000),
-            Optional.of(LegacyTtl.NONE),
-            false),
+        new LoadedKey(selection, view.snapshot(NOW_SECONDS).at(NOW_SECONDS * 1_000), true, false),
         ValueCodec.PLAIN,
         TimeToLive.MAX);
   }

@@ -3,11 +3,9 @@ package network.wcn.app.db.service.transfer;
 import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,18 +28,13 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
-import network.wcn.domain.replication.comparison.ShardPage;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.verified.NamespaceOwner;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.InboundStream;
-import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
-import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.StoreException;
 import network.wcn.tck.rpc.QueuedFrames;
-import network.wcn.tck.storage.FakeDisk;
 import network.wcn.tck.storage.FakeRecordStore;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.identity.VerifiedKeys;
@@ -49,7 +42,7 @@ import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
-import network.wcn.wire.storage.ShardPageCodec;
+import network.wcn.wire.storage.ShardChangeCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -159,8 +152,7 @@ class BulkTransfersTest extends TransferFixture {
       throws InterruptedException {
     AtomicReference<MissingShards> missing = new AtomicReference<>(MissingShards.NONE);
     LargeTransfers large = new LargeTransfers(1);
-    DataExport export =
-        new DataExport(source, missing::get, ShardDrops.NONE, Optional::empty, large);
+    DataExport export = new DataExport(source, missing::get, ShardDrops.NONE, () -> false, large);
     QueuedFrames stream = new QueuedFrames(List.of(DataTransferCodec.encodeRequest(request)));
     Thread thread = new Thread(() -> export.serve(stream));
     try (LargeTransfers.Permit other = large.newPermit()) {
@@ -175,20 +167,19 @@ class BulkTransfersTest extends TransferFixture {
   }
 
   @Test
-  void theBackupsAndRebuildsOf070AreServedUntilALaterReleaseIsFinalized() {
-    assertInstanceOf(
-        ReadDataMessage.Accepted.class, replyToPlainRange(ReleaseFence.LAST_UNANNOUNCED));
-    assertInstanceOf(ReadDataMessage.Refused.class, replyToPlainRange(ReleaseFence.OWN));
+  void anExportIsRefusedInNativeMode() {
+    assertInstanceOf(ReadDataMessage.Accepted.class, replyToPlainRange(false));
+    assertInstanceOf(ReadDataMessage.Refused.class, replyToPlainRange(true));
   }
 
-  private ReadDataMessage replyToPlainRange(Release finalized) {
+  private ReadDataMessage replyToPlainRange(boolean isNative) {
     QueuedFrames stream =
         new QueuedFrames(List.of(DataTransferCodec.encodeRequest(new ReadDataRequest(0, -1L, 0))));
     new DataExport(
             source,
             () -> MissingShards.NONE,
             ShardDrops.NONE,
-            () -> Optional.of(finalized),
+            () -> isNative,
             new LargeTransfers(1))
         .serve(stream);
     return DataTransferCodec.decodeMessage(stream.sent().getFirst());
@@ -228,7 +219,7 @@ class BulkTransfersTest extends TransferFixture {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aDeleteIsStoredFromOurOlderNodesButNotFromThoseOfTheReference(boolean isOurs) {
+  void aDeleteIsStoredFromOurNodesButNotFromThoseOfTheReference(boolean isOurs) {
     DataItem delete = DataItem.Frame.of(FIELD, StoredRecord.tombstone(Samples.VERSION));
     DataItem end = new DataItem.Done(1);
 
@@ -236,31 +227,13 @@ class BulkTransfersTest extends TransferFixture {
         serve(
             StorageMethod.WRITE_DATA,
             List.of(
-                DataTransferCodec.encodeItem(delete),
                 isOurs
-                    ? DataTransferCodec.encodeMarkedItem(end)
-                    : DataTransferCodec.encodeItem(end)));
+                    ? DataTransferCodec.encodeMarkedItem(delete)
+                    : DataTransferCodec.encodeItem(delete),
+                DataTransferCodec.encodeItem(end)));
 
     assertEquals(Optional.empty(), DataTransferCodec.decodeOutcome(stream.sent().getFirst()));
     assertEquals(isOurs, target.read(FIELD).isPresent());
-  }
-
-  @Test
-  void anOlderNodeWithMoreDeletesThanCanWaitStoresThemAtItsSecondAttempt() {
-    RecordKey key = Samples.key("k".repeat(200));
-    List<Bytes> frames =
-        new ArrayList<>(
-            Collections.nCopies(
-                40_000,
-                DataTransferCodec.encodeItem(
-                    DataItem.Frame.of(key, StoredRecord.tombstone(Samples.VERSION)))));
-    frames.add(DataTransferCodec.encodeMarkedItem(new DataItem.Done(frames.size())));
-
-    for (boolean isStored : List.of(false, true)) {
-      Bytes outcome = serve(StorageMethod.WRITE_DATA, frames).sent().getFirst();
-      assertEquals(isStored, DataTransferCodec.decodeOutcome(outcome).isEmpty());
-      assertEquals(isStored, target.read(key).isPresent());
-    }
   }
 
   @Test
@@ -290,7 +263,10 @@ class BulkTransfersTest extends TransferFixture {
     fillSource(100);
     ShardSet half = ShardSet.ALL.filter(shard -> shard.index() % 2 == 0);
 
-    QueuedFrames stream = serve(StorageMethod.FORGET, List.of(half.toBytes()));
+    QueuedFrames stream =
+        serve(
+            StorageMethod.FORGET,
+            List.of(ShardChangeCodec.encode(new ShardChange(ShardChange.Kind.GIVEN_UP, half))));
 
     assertEquals(Optional.empty(), DataTransferCodec.decodeOutcome(stream.sent().getFirst()));
     for (int i = 0; i < 100; i++) {
@@ -298,65 +274,6 @@ class BulkTransfersTest extends TransferFixture {
       assertEquals(
           half.contains(ShardId.of(key)), source.read(Samples.key("k" + i)).isEmpty(), "key " + i);
     }
-  }
-
-  @Test
-  void databasesWithTheSameRecordsTellTheSameHashOfAShard() {
-    fillSource(3);
-    ShardPage.Request hash =
-        new ShardPage.Request(
-            ShardId.of(Bytes.utf8("k0")), Optional.empty(), 10, false, Samples.NOW_SECONDS);
-    ShardPage before = compare(hash);
-    assertEquals(before, compare(hash));
-    assertEquals(List.of(), before.records());
-
-    source.apply(List.of(new Merge(Samples.key("k1"), StoredRecord.tombstone(Samples.LATER))));
-    assertEquals(before, compare(hash), "the record of another shard was changed");
-    source.apply(List.of(new Merge(Samples.key("k0"), StoredRecord.tombstone(Samples.LATER))));
-    assertNotEquals(before, compare(hash));
-  }
-
-  /** Else each page of a large map would cost as much as all pages before it. */
-  @Test
-  void aPageIsReadFromWhereTheOneBeforeEnded() {
-    List<Optional<RecordKey>> begun = new ArrayList<>();
-    FakeRecordStore store =
-        new FakeRecordStore(new FakeDisk(), Samples.CLOCK) {
-          @Override
-          public synchronized ExportCursor export(PositionRange range, Optional<RecordKey> from) {
-            begun.add(from);
-            return super.export(range, from);
-          }
-        };
-    BulkTransfers compared =
-        new BulkTransfers(
-            store,
-            committer,
-            new SignatureGuard(Metrics.none()),
-            () -> MissingShards.NONE,
-            told -> told,
-            RebuildListener.NONE,
-            ShardDrops.NONE,
-            Optional::empty);
-    List<Bytes> requests = new ArrayList<>();
-    for (ShardId shard : List.of(ShardId.of(FIELD.key()), new ShardId(0))) {
-      requests.add(
-          ShardPageCodec.encodeRequest(
-              new ShardPage.Request(shard, Optional.of(FIELD), 10, false, Samples.NOW_SECONDS)));
-    }
-
-    compared.serve(
-        new InboundStream(Samples.PEER, StorageMethod.COMPARE, new QueuedFrames(requests)));
-
-    assertEquals(List.of(Optional.of(FIELD), Optional.empty()), begun);
-  }
-
-  private ShardPage compare(ShardPage.Request request) {
-    QueuedFrames stream =
-        serve(StorageMethod.COMPARE, Collections.nCopies(2, ShardPageCodec.encodeRequest(request)));
-    assertTrue(stream.isFinished());
-    assertEquals(2, stream.sent().size(), "each request has its answer");
-    return ShardPageCodec.decodePage(stream.sent().getFirst());
   }
 
   @Test

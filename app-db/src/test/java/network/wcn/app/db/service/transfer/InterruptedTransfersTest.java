@@ -21,6 +21,7 @@ import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replica.ShardChange;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
@@ -31,6 +32,7 @@ import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
+import network.wcn.wire.storage.ShardChangeCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -232,13 +234,17 @@ class InterruptedTransfersTest extends TransferFixture {
             told -> told,
             RebuildListener.NONE,
             ShardDrops.NONE,
-            Optional::empty);
+            () -> false);
     BlockingQueue<Thread> removals = new LinkedBlockingQueue<>();
     List<Thread> callers = new ArrayList<>();
     for (int i = 0; i < 2; i++) {
       Interrupted stream =
           new Interrupted(
-              List.of(ShardSet.ALL.toBytes()), 0, () -> removals.add(Thread.currentThread()));
+              List.of(
+                  ShardChangeCodec.encode(
+                      new ShardChange(ShardChange.Kind.GIVEN_UP, ShardSet.ALL))),
+              0,
+              () -> removals.add(Thread.currentThread()));
       InboundStream call = new InboundStream(Samples.PEER, StorageMethod.FORGET, stream);
       callers.add(Thread.ofVirtual().start(() -> slow.serve(call)));
       if (i == 0) {

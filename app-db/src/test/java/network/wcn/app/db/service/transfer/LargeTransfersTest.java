@@ -62,7 +62,7 @@ class LargeTransfersTest {
           told -> told,
           RebuildListener.NONE,
           ShardDrops.NONE,
-          Optional::empty);
+          () -> false);
 
   @AfterEach
   void close() {

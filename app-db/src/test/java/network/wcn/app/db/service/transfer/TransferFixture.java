@@ -1,6 +1,5 @@
 package network.wcn.app.db.service.transfer;
 
-import java.util.Optional;
 import network.wcn.app.db.service.Samples;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
@@ -39,7 +38,7 @@ abstract class TransferFixture {
           told -> told,
           RebuildListener.NONE,
           ShardDrops.NONE,
-          Optional::empty);
+          () -> false);
 
   @AfterEach
   final void close() {

@@ -60,10 +60,7 @@ final class ClientSession implements CallHandler {
     if (call.method().equals(StorageMethod.GET_TIME)) {
       call.answer(
           TimeCodec.encode(
-              coordinator.unixMicros(),
-              view.settings().maxTtl(),
-              view.releases().hasAtomicKeys(),
-              view.releases().hasHeaderTtls()));
+              coordinator.unixMicros(), view.settings().maxTtl(), view.releases().isNative()));
       return;
     }
     ClientRequest request = StoragePayloads.readClientRequest(call.method(), call.payload());

@@ -30,6 +30,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.repair.WriteWatch;
 import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
@@ -212,6 +213,12 @@ public final class CoordinatorService implements RpcService {
   /** Starts the same read as {@link #repair} without waiting for it. */
   public CompletableFuture<StorageResponse> startRepair(Operation.Read read) {
     return startInBackground(read, context -> Coordination.ofRepair(read, context));
+  }
+
+  /** Starts to convert a map, if it is in an earlier format. */
+  public CompletableFuture<StorageResponse> startConversion(MapKey map) {
+    Operation read = new Operation.Get(MapTtl.noteOf(map));
+    return startInBackground(read, context -> Coordination.of(read, context, views.view()));
   }
 
   /** Starts to free the space of a map that was deleted or has expired. */

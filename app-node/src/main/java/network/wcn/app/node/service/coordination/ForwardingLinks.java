@@ -87,7 +87,7 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
 
   @Override
   public boolean isReachedByForwarder(int slot) {
-    if (operator(slot).isReachable() || !mayForwardTo(slot)) {
+    if (operator(slot).isReachable()) {
       return false;
     }
     synchronized (forwarders) {
@@ -143,13 +143,6 @@ public final class ForwardingLinks implements OperatorLinks, ForwardingRoutes<Rp
     ClusterView view = views.view();
     return IntStream.range(0, view.operators().size())
         .filter(slot -> view.operator(slot).isPresent());
-  }
-
-  @Override
-  public boolean mayForwardTo(int replica) {
-    // A forwarder of an earlier release would also call the listed nodes that belong to
-    // another operator.
-    return !links.listsForeignNodes(replica);
   }
 
   @Override

@@ -9,7 +9,6 @@ import java.util.concurrent.Semaphore;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
@@ -22,21 +21,17 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.PurgeList;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
-import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
-import network.wcn.wire.storage.StorageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,17 +45,15 @@ import org.slf4j.LoggerFactory;
 public final class MapPurger implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(MapPurger.class);
   private static final Duration INTERVAL = Duration.ofSeconds(10);
-  private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final int ROUNDS_PER_TAKEOVER = 6;
   private static final int MAX_PARALLEL_PURGES = 32;
 
   private final PeerId self;
   private final ViewSource views;
   private final OperatorLinks replicas;
-  private final RpcLink database;
+  private final DatabaseCalls database;
   private final CoordinatorService coordinator;
   private final WallClock clock;
-  private final Ticker ticker;
   private final Metrics.Counter purged;
   private final Metrics.Counter failed;
   private final Thread thread = Thread.ofVirtual().name("map-purger").unstarted(this::run);
@@ -77,10 +70,9 @@ public final class MapPurger implements AutoCloseable {
     this.self = self;
     this.views = views;
     this.replicas = replicas;
-    this.database = database;
+    this.database = new DatabaseCalls(database, ticker);
     this.coordinator = coordinator;
     this.clock = clock;
-    this.ticker = ticker;
     this.purged = metrics.counter("wcn_node_purged_maps");
     this.failed = metrics.counter("wcn_node_unfinished_purges");
   }
@@ -107,7 +99,7 @@ public final class MapPurger implements AutoCloseable {
 
   private void purgeDueMaps(boolean takesOver) throws InterruptedException {
     OptionalInt slot = replicas.ownSlot();
-    if (slot.isEmpty() || !views.view().releases().hasHeaderTtls()) {
+    if (slot.isEmpty() || !views.view().releases().isNative()) {
       return;
     }
     Semaphore permits = new Semaphore(MAX_PARALLEL_PURGES);
@@ -169,7 +161,7 @@ public final class MapPurger implements AutoCloseable {
     Optional<RecordVersion> entry = entryVersionOf(map);
     var read = new ReplicaRequest.Read(new Operation.Get(MapHeader.keyOf(map)), Optional.empty());
     boolean isOutdated =
-        call(read) instanceof StorageResponse.Succeeded(Answer.Found(var header), _)
+        database.call(read) instanceof StorageResponse.Succeeded(Answer.Found(var header), _)
             && MapState.of(
                     header.map(live ->
                         StoredRecord.value(live.value(), live.expiration(), live.version())))
@@ -182,33 +174,20 @@ public final class MapPurger implements AutoCloseable {
   }
 
   private Optional<RecordVersion> entryVersionOf(MapKey map) throws InterruptedException {
-    var read =
-        new ReplicaRequest.Read(new Operation.Get(PurgeList.entryKey(map)), Optional.empty());
-    return call(read) instanceof StorageResponse.Succeeded(Answer.Found(var entry), _)
-        ? entry.map(LiveRecord::version)
-        : Optional.empty();
+    return database.get(PurgeList.entryKey(map)).map(LiveRecord::version);
   }
 
   private void unlist(MapKey map, Optional<RecordVersion> entry) throws InterruptedException {
     if (entry.isPresent()) {
       var _ =
-          call(
+          database.call(
               new ReplicaRequest.Repair(
                   PurgeList.entryKey(map), StoredRecord.tombstone(entry.get())));
     }
   }
 
   private Optional<ReplicaMetadata> ask(ReplicaRequest request) throws InterruptedException {
-    return new ReplicaReply.Answered(call(request)).metadata();
-  }
-
-  private StorageResponse call(ReplicaRequest request) throws InterruptedException {
-    StorageRequest message = ReplicaMessages.toWire(request, /* keyspaceVersion= */ 0);
-    RpcMethod method = StorageCodec.method(message.operation());
-    Bytes response =
-        database.callAndWait(
-            method, StorageCodec.encodeRequest(message), Deadline.after(ticker, TIMEOUT));
-    return StorageCodec.decodeResponse(method, response);
+    return new ReplicaReply.Answered(database.call(request)).metadata();
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
@@ -37,13 +38,15 @@ import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
+import network.wcn.port.time.WallClock;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.InstanceCodec;
 
 /**
  * Runs a {@link HeartbeatWitness}: exchanges our database's heartbeats with the operator's other
  * nodes, and with one node of each other operator. This detects duplicate instances and outdated
- * directories. Thread-safe.
+ * directories. The replies also carry the other operators' time, for the {@link ClockCheck}.
+ * Thread-safe.
  *
  * @see "docs/internals/protocol.md#claims-and-heartbeats"
  */
@@ -61,6 +64,8 @@ public final class HeartbeatExchange implements AutoCloseable {
   private final OperatorLinks operators;
   private final PeerId self;
   private final LinkPool<NodeEndpoint> siblings;
+  private final ClockCheck clockCheck;
+  private final WallClock clock;
   private final Ticker ticker;
 
   @GuardedBy("this")
@@ -104,6 +109,8 @@ public final class HeartbeatExchange implements AutoCloseable {
       RpcTransport transport,
       NodeAddresses addresses,
       NodeSettings settings,
+      ClockCheck clockCheck,
+      WallClock clock,
       Ticker ticker) {
     this.views = views;
     this.operators = operators;
@@ -112,6 +119,8 @@ public final class HeartbeatExchange implements AutoCloseable {
     this.siblings =
         new LinkPool<>(
             transport, ClusterLinks.OPERATIONS, node -> addresses.primary(node, Api.REPLICA));
+    this.clockCheck = clockCheck;
+    this.clock = clock;
     this.ticker = ticker;
   }
 
@@ -129,7 +138,9 @@ public final class HeartbeatExchange implements AutoCloseable {
               request,
               nowMillis());
     }
-    response.map(InstanceCodec::encodeResponse).ifPresentOrElse(call::answer, call::fail);
+    response
+        .map(reply -> InstanceCodec.encodeResponse(reply.sentAt(clock.unixMicros() / 1_000)))
+        .ifPresentOrElse(call::answer, call::fail);
   }
 
   /**
@@ -240,6 +251,11 @@ public final class HeartbeatExchange implements AutoCloseable {
       } catch (MalformedMessageException _) {
         backOff();
         return;
+      }
+      if (!peer.operator.equals(operator)) {
+        decoded
+            .unixMillis()
+            .ifPresent(millis -> clockCheck.onTime(views.view(), peer.operator, millis / 1_000));
       }
       synchronized (HeartbeatExchange.this) {
         Announcement ourHeartbeatsSeenByPeer =

@@ -44,7 +44,7 @@ public final class OwnershipCheckSender {
 
   /**
    * Sends a check and blocks for the reply. Returns empty if the database does not support
-   * ownership checks, because it runs the reference or an earlier release.
+   * ownership checks, because it runs the reference.
    *
    * @throws LinkException if the call fails
    */

@@ -6,6 +6,8 @@ import javax.inject.Inject;
 import javax.inject.Singleton;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
+import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
@@ -14,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects that this node's clock is wrong, using the times that other operators' nodes report when
- * they compare replicas. While the clock is wrong, the node neither serves clients nor changes data
- * on its own initiative, because it would misjudge which records have expired. Thread-safe.
+ * Detects that this node's clock is wrong, using the times that other operators' nodes report with
+ * their heartbeats. While the clock is wrong, the node neither serves clients nor changes data on
+ * its own initiative, because it would misjudge which records have expired. Thread-safe.
  */
 @Singleton
 public final class ClockCheck {
@@ -53,8 +55,9 @@ public final class ClockCheck {
   }
 
   /** Records the time that a node of another operator has just reported. */
-  public synchronized void onTime(int slot, long unixSeconds) {
-    peers.onTime(slot, unixSeconds, tickerSeconds());
+  public synchronized void onTime(ClusterView view, OperatorId operator, long unixSeconds) {
+    PeerClocks.votingSlot(view, operator)
+        .ifPresent(slot -> peers.onTime(slot, unixSeconds, tickerSeconds()));
     update();
   }
 

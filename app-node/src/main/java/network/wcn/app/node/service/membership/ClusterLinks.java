@@ -185,13 +185,6 @@ public final class ClusterLinks implements OperatorLinks, ClusterTracker.Listene
   }
 
   @Override
-  public boolean listsForeignNodes(int slot) {
-    return latestView
-        .filter(view -> !nodesOfSlot.apply(view, slot).equals(view.nodes(slot)))
-        .isPresent();
-  }
-
-  @Override
   public OptionalInt ownSlot() {
     return snapshot.ownSlot();
   }

@@ -27,14 +27,6 @@ public interface OperatorLinks extends Routes<RpcLink> {
     operator(slot).call(method, request, deadline, listener);
   }
 
-  /**
-   * Returns whether the operator's entry in the view lists nodes that this node does not accept as
-   * that operator's.
-   */
-  default boolean listsForeignNodes(int slot) {
-    return false;
-  }
-
   /** Returns whether {@link #call} gets through to an operator, directly or not. */
   default boolean reaches(int slot) {
     return operator(slot).isReachable() || isReachedByForwarder(slot);

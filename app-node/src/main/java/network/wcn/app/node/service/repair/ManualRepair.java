@@ -136,12 +136,12 @@ public final class ManualRepair {
               "it could not be compared with %d of the other replicas; check that all nodes and databases are running"
                   .formatted(status.pendingPeers().size()));
       case RepairReply.Status status ->
-          Optional.of("replicas that run the reference or a release before 0.6.0 were skipped")
+          Optional.of("replicas that run the reference were skipped")
               .filter(_ ->
                   status.history().peers().values().stream()
-                      .anyMatch(RepairHistory.Peer::isLegacy));
+                      .anyMatch(RepairHistory.Peer::isReference));
       case RepairReply.Failed(String reason) -> Optional.of(Printable.line(reason));
-      default -> Optional.of("it runs the reference or a release before 0.6.0, or is in a switch");
+      default -> Optional.of("it runs the reference, or is in a switch");
     };
   }
 

@@ -20,11 +20,11 @@ public record RepairAdvice(JsonNode repair) {
   /** The name of the repair section in a node's {@code /status} page. */
   public static final String MEMBER = "repair";
 
-  static final String LEGACY = "legacy";
+  static final String REFERENCE = "legacy";
   static final String OVERDUE = "holds_up_gc";
   static final String GIVEN_UP = "given_up";
-  static final String LEGACY_PEERS = "legacy_peers";
-  static final String LEGACY_DATABASE = "legacy_database";
+  static final String REFERENCE_PEERS = "legacy_peers";
+  static final String REFERENCE_DATABASE = "legacy_database";
 
   public static RepairAdvice of(JsonNode statusPage) {
     return new RepairAdvice(statusPage.path(MEMBER));
@@ -51,23 +51,23 @@ public record RepairAdvice(JsonNode repair) {
 
   /** Returns the reason, if it is unknown whether the database has missed writes. */
   public Optional<String> reasonCatchUpIsUnknown() {
-    String servers = "the reference or a release before 0.6.0";
+    String servers = "the reference";
     return Optional.ofNullable(repair.path("unknown_reason").textValue())
         .map(reason ->
             "it is unknown whether writes were missed, because "
                 + switch (reason) {
-                  case LEGACY_DATABASE ->
+                  case REFERENCE_DATABASE ->
                       "the database runs %s, or is in a switch".formatted(servers);
-                  case LEGACY_PEERS ->
+                  case REFERENCE_PEERS ->
                       "too few replicas can be compared: these run %s: %s"
-                          .formatted(servers, legacyPeerNames());
+                          .formatted(servers, referencePeerNames());
                   default -> Printable.line(reason);
                 });
   }
 
-  private String legacyPeerNames() {
+  private String referencePeerNames() {
     return peers()
-        .filter(peer -> peer.path("state").asText().equals(LEGACY))
+        .filter(peer -> peer.path("state").asText().equals(REFERENCE))
         .map(RepairAdvice::nameOf)
         .collect(Collectors.joining(", "));
   }

@@ -85,8 +85,8 @@ public final class RepairPage {
   private static Optional<String> unknownReason(CatchUp state) {
     return switch (state) {
       case COMPLETE, RUNNING -> Optional.empty();
-      case UNKNOWN_BESIDE_LEGACY_PEERS -> Optional.of(RepairAdvice.LEGACY_PEERS);
-      case UNKNOWN_IN_LEGACY_DATABASE -> Optional.of(RepairAdvice.LEGACY_DATABASE);
+      case UNKNOWN_BESIDE_REFERENCE_PEERS -> Optional.of(RepairAdvice.REFERENCE_PEERS);
+      case UNKNOWN_IN_REFERENCE_DATABASE -> Optional.of(RepairAdvice.REFERENCE_DATABASE);
     };
   }
 
@@ -142,6 +142,6 @@ public final class RepairPage {
     if (peer.isOverdue()) {
       return RepairAdvice.OVERDUE;
     }
-    return peer.isLegacy() ? RepairAdvice.LEGACY : "ok";
+    return peer.isReference() ? RepairAdvice.REFERENCE : "ok";
   }
 }

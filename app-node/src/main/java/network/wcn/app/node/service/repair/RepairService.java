@@ -63,6 +63,8 @@ public final class RepairService implements AutoCloseable {
   private final ClockCheck clockCheck;
   private final WallClock clock;
   private final Ticker ticker;
+  private final Metrics.Counter comparedShards;
+  private final Metrics.Counter differingRecords;
   private final Metrics.Counter fetchedRecords;
   private final Thread checkInThread =
       Thread.ofVirtual().name("repair-check-in").unstarted(() -> repeat(this::checkIn));
@@ -114,7 +116,20 @@ public final class RepairService implements AutoCloseable {
     this.clockCheck = clockCheck;
     this.clock = clock;
     this.ticker = ticker;
+    this.comparedShards = metrics.counter("wcn_node_compared_shards");
+    this.differingRecords = metrics.counter("wcn_node_differing_records");
     this.fetchedRecords = metrics.counter("wcn_node_repair_fetched_records");
+    long startNanos = ticker.nanos();
+    metrics.gauge("wcn_node_oldest_comparison_seconds", () -> secondsSinceRound(startNanos));
+  }
+
+  /** Returns the time since all shards were compared with a majority, at most the uptime. */
+  private double secondsSinceRound(long startNanos) {
+    long uptimeSeconds = TimeUnit.NANOSECONDS.toSeconds(ticker.nanos() - startNanos);
+    return status()
+        .map(status ->
+            Math.min(status.history().secondsSinceRound(clock.unixSeconds()), uptimeSeconds))
+        .orElse(uptimeSeconds);
   }
 
   public void start() {
@@ -225,8 +240,12 @@ public final class RepairService implements AutoCloseable {
     }
     if (step instanceof RepairSession.Step.Advanced(var progress)) {
       fetchedRecords.add(progress.fetched());
-    } else if (step instanceof RepairSession.Step.Finished && repair.isFull()) {
-      LockSupport.unpark(checkInThread);
+      differingRecords.add(progress.fetched());
+    } else if (step instanceof RepairSession.Step.Finished) {
+      comparedShards.add(repair.shardCount());
+      if (repair.isFull()) {
+        LockSupport.unpark(checkInThread);
+      }
     }
     return pause;
   }
@@ -245,6 +264,14 @@ public final class RepairService implements AutoCloseable {
     return (slot == ownSlot ? Optional.of(database) : replicas.operator(slot).anyOpen())
         .map(link -> RepairCalls.ask(link, request, ticker).under(views.view().releases()))
         .orElseGet(() -> new RepairReply.Failed("it cannot be reached"));
+  }
+
+  /** Returns whether this node runs the repairs, and the database has caught up. */
+  public boolean leadsCaughtUpDatabase() {
+    return status()
+        .filter(RepairReply.Status::isCallerLeader)
+        .filter(RepairReply.Status::isCaughtUp)
+        .isPresent();
   }
 
   /** Returns the database's latest status, unless it is older than the GC lease. */

@@ -9,17 +9,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import network.wcn.app.base.limit.TransferPace;
-import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.auth.NodeRights;
-import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.domain.transfer.ShardTransfer;
 import network.wcn.port.rpc.FrameStream;
 import network.wcn.port.rpc.InboundStream;
@@ -33,14 +29,12 @@ import network.wcn.wire.onchain.PrivateSettings;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
-import network.wcn.wire.storage.ShardPageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Streams records from our own database ({@code read_data}) to other operators that copy shards for
  * a migration or a rebuild. All transfers share the bandwidth limit in the contract's settings.
- * Also serves {@code compare} for operators that hold the same shard.
  *
  * @see "docs/internals/protocol.md#bulk-transfer"
  * @see "docs/internals/keyspace.md#time-rules-of-a-keyspace-change"
@@ -54,7 +48,6 @@ public final class DataRelay {
   private final RpcLink database;
   private final TransferPace pace;
   private final WallClock clock;
-  private final ClockCheck clockCheck;
   private final Ticker ticker;
   private final TransferTimeouts timeouts;
 
@@ -69,7 +62,6 @@ public final class DataRelay {
       RpcLink database,
       TransferPace pace,
       WallClock clock,
-      ClockCheck clockCheck,
       TransferTimeouts timeouts,
       Ticker ticker) {
     this.views = views;
@@ -77,7 +69,6 @@ public final class DataRelay {
     this.database = database;
     this.pace = pace;
     this.clock = clock;
-    this.clockCheck = clockCheck;
     this.ticker = ticker;
     this.timeouts = timeouts;
   }
@@ -86,9 +77,7 @@ public final class DataRelay {
   public void serve(InboundStream stream) {
     try (FrameStream caller = timeouts.watch(stream.frames())) {
       Optional<Bytes> frame = caller.receive();
-      if (frame.isPresent() && stream.method().equals(StorageMethod.COMPARE)) {
-        compare(stream.peer(), caller, frame.get());
-      } else if (frame.isPresent()) {
+      if (frame.isPresent()) {
         serve(stream, caller, frame.get());
       }
     } catch (MalformedMessageException _) {
@@ -135,50 +124,10 @@ public final class DataRelay {
     }
   }
 
-  /**
-   * Relays comparison requests to our database, up to the first one that is not allowed, and
-   * returns its replies.
-   */
-  private void compare(PeerId peer, FrameStream caller, Bytes first) {
-    if (admitComparison(peer, first)) {
-      try (FrameStream source = timeouts.watch(openDatabaseStream(StorageMethod.COMPARE))) {
-        source.send(first);
-        for (Optional<Bytes> next = caller.receive();
-            next.isPresent() && admitComparison(peer, next.get());
-            next = caller.receive()) {
-          source.send(next.get());
-        }
-        source.finish();
-        for (Optional<Bytes> next = source.receive(); next.isPresent(); next = source.receive()) {
-          caller.send(next.get());
-        }
-      }
-    }
-    caller.finish();
-  }
-
-  /** Returns whether the peer may make this request. If so, also records the peer's time. */
-  private boolean admitComparison(PeerId peer, Bytes frame) {
-    ClusterView view = views.view();
-    ShardPage.Request request = ShardPageCodec.decodeRequest(frame);
-    if (!NodeRights.mayCompare(view, peer, request.shard())) {
-      return false;
-    }
-    // Only the first request of a comparison carries the peer's current time.
-    if (request.after().isEmpty() && !request.listed()) {
-      clockCheck.onTime(view.slotsOfNode(peer).getFirst(), request.nowUnixSeconds());
-    }
-    return true;
-  }
-
-  private FrameStream openDatabaseStream(RpcMethod method) {
-    return database.open(method, Deadline.after(ticker, OPEN_TIMEOUT));
-  }
-
   private void relayRecords(FrameStream caller, Bytes request) {
     FrameStream opened;
     try {
-      opened = openDatabaseStream(StorageMethod.READ_DATA);
+      opened = database.open(StorageMethod.READ_DATA, Deadline.after(ticker, OPEN_TIMEOUT));
     } catch (LinkException _) {
       refuse(caller, Refusal.network("the operator's database is not connected"));
       return;

@@ -41,7 +41,7 @@ public final class OwnShards {
   }
 
   /**
-   * Announces a change that deletes nothing. Older databases do not need it, so their refusal is
+   * Announces a change that deletes nothing. The reference does not need it, so its refusal is
    * ignored.
    */
   void announce(ShardChange change) {
@@ -54,18 +54,10 @@ public final class OwnShards {
     return exchange(StorageMethod.FORGET, ShardChangeCodec.encode(change));
   }
 
-  /** Probes with an empty change: databases up to 0.5.0 refuse anything but a plain bitmap. */
-  private boolean tracksDroppedShards() {
-    return send(new ShardChange(ShardChange.Kind.ARRIVED, ShardSet.EMPTY))
-        .flatMap(DataTransferCodec::decodeOutcome)
-        .isEmpty();
-  }
-
   void dropShards(ShardChange removal) {
     ShardSet shards = removal.shards();
     log.atInfo().addKeyValue("shards", shards.count()).log("The database is removing old shards");
-    Optional<Bytes> answer =
-        tracksDroppedShards() ? send(removal) : exchange(StorageMethod.FORGET, shards.toBytes());
+    Optional<Bytes> answer = send(removal);
     if (answer.isEmpty()) {
       log.warn(
           "The database does not support removing shards (the reference implementation"

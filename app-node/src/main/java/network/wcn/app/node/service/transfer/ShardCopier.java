@@ -64,7 +64,6 @@ final class ShardCopier implements AutoCloseable {
   private final RepairStatuses statuses;
   private volatile NetworkReleases releases = NetworkReleases.NONE;
 
-  private final AtomicBoolean hasWarnedOfSweep = new AtomicBoolean();
   private final AtomicBoolean hasWarnedOfPartialCopy = new AtomicBoolean();
 
   /** Why the operator of slot {@code source} did not send its part of a copy. */
@@ -73,7 +72,6 @@ final class ShardCopier implements AutoCloseable {
   /** Which implementation the operator's own database runs. */
   enum Target {
     OURS,
-    /** Also a release before 0.6.0, which cannot be distinguished from the reference. */
     REFERENCE
   }
 
@@ -219,10 +217,7 @@ final class ShardCopier implements AutoCloseable {
             runPass(
                 copy, pass, links.getOrDefault(pass, database), shards, keyspaceVersion, target);
       } catch (MissedException e) {
-        if (!(pass instanceof Pass.Sweep && e.miss().kind() == LACKS_SHARDS)) {
-          return failureOf(pass, e.miss());
-        }
-        warnOfMissingSweep();
+        return failureOf(pass, e.miss());
       }
     }
     if (!isStored) {
@@ -289,18 +284,6 @@ final class ShardCopier implements AutoCloseable {
     }
     records.increment();
     bytes.add(sizeBytes);
-  }
-
-  /**
-   * Warns once that stale local values could not be removed: a database of an earlier release sends
-   * no records during its rebuild. The rebuild continues anyway.
-   */
-  private void warnOfMissingSweep() {
-    if (hasWarnedOfSweep.compareAndSet(false, true)) {
-      log.warn(
-          "The database runs an earlier release, so values whose deletion it missed remain"
-              + " until anti-entropy removes them; upgrade it");
-    }
   }
 
   @Override

@@ -45,7 +45,7 @@ public final class UsageTable {
     int silentNodes = page.path("nodes").asInt() - page.path("reporting_nodes").asInt();
     if (silentNodes > 0) {
       lines.add(
-          "%d of %d nodes did not report (down, or not on 0.6.0 or later). Their operations are missing, and sizes are extrapolated."
+          "%d of %d nodes did not report  (down, or running the reference). Their operations are missing, and sizes are extrapolated."
               .formatted(silentNodes, page.path("nodes").asInt()));
     }
     output.answer(String.join("\n", lines), page);

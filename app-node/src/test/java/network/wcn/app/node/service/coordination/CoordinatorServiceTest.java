@@ -280,8 +280,14 @@ class CoordinatorServiceTest {
 
   @Test
   void aNodeWhoseClockIsWrongSendsClientsToOthers() {
-    clocks.onTime(1, TestNetwork.NOW_SECONDS + 150);
-    clocks.onTime(2, TestNetwork.NOW_SECONDS + 150);
+    clocks.onTime(
+        network.view(),
+        network.view().operator(1).orElseThrow().id(),
+        TestNetwork.NOW_SECONDS + 150);
+    clocks.onTime(
+        network.view(),
+        network.view().operator(2).orElseThrow().id(),
+        TestNetwork.NOW_SECONDS + 150);
 
     Refusal refusal = refusalOf(SET);
 

@@ -83,7 +83,6 @@ class ReplicaServiceTest {
               database,
               new TransferPace("tx", () -> 0, Ticker.system(), _ -> {}, Metrics.none()),
               TestNetwork.CLOCK,
-              TestNetwork.CLOCKS,
               new TransferTimeouts(Duration.ofMinutes(1), Ticker.system()),
               Ticker.system()),
           new Forwarder(views, new FakeReplicas(), TestNetwork.CLOCK, Metrics.none()),

@@ -8,7 +8,6 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairRequest;
@@ -45,9 +44,7 @@ class RepairRightsTest {
     assertThat(
             List.<RepairRequest>of(
                 new RepairRequest.Store(List.of()),
-                new RepairRequest.Rebuild(),
                 new RepairRequest.RepairNow(),
-                new RepairRequest.Finalize(new Release(0, 7, 0)),
                 new RepairRequest.CheckIn(1, true, 1, Optional.empty(), RepairProgress.NONE)))
         .allMatch(request -> refusal(request, node, 1).isPresent());
   }

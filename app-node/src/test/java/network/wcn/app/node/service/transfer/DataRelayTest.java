@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,13 +17,11 @@ import network.wcn.app.node.service.TestNetwork;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.SlotMask;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.InboundStream;
 import network.wcn.tck.rpc.QueuedFrames;
@@ -32,7 +29,6 @@ import network.wcn.wire.onchain.SettingsCodec;
 import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
-import network.wcn.wire.storage.ShardPageCodec;
 import org.junit.jupiter.api.Test;
 
 /** Checks which operators may copy records from our database, and how fast. */
@@ -61,7 +57,6 @@ class DataRelayTest {
               nowNanos::addAndGet,
               Metrics.none()),
           () -> TestNetwork.CLOCK.unixMicros() + HOUR_MICROS,
-          TestNetwork.CLOCKS,
           new TransferTimeouts(Duration.ofMinutes(1), nowNanos::get),
           nowNanos::get);
 
@@ -173,24 +168,6 @@ class DataRelayTest {
     assertRefused(Refusal.network("8 transfers to this operator are already running"), last);
     QueuedFrames later = serve(NODE, 0);
     assertTrue(later.isFinished() && later.sent().isEmpty(), "all places are free again");
-  }
-
-  @Test
-  void onlyOperatorsThatHoldAShardCompareIt() {
-    Bytes request =
-        ShardPageCodec.encodeRequest(
-            new ShardPage.Request(
-                new ShardId(7), Optional.empty(), 10, false, TestNetwork.NOW_SECONDS));
-    List<Bytes> answers = source.left();
-    add(5);
-
-    for (PeerId peer : List.of(TestNetwork.CLIENT, TestNetwork.peer(5, 0), NODE)) {
-      QueuedFrames caller = new QueuedFrames(List.of(request, request));
-      relay.serve(new InboundStream(peer, StorageMethod.COMPARE, caller));
-      assertEquals(peer.equals(NODE) ? answers : List.of(), caller.sent());
-      assertTrue(caller.isFinished());
-    }
-    assertEquals(List.of(request, request), source.sent());
   }
 
   @Test

@@ -13,6 +13,7 @@ import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.app.db.switching.CopyTarget;
+import network.wcn.domain.upgrade.RangeWrites;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
@@ -75,7 +76,13 @@ final class RestoredRecords {
   }
 
   private void add(DataItem.Frame frame) {
-    frame.record().ifPresent(record -> batch.add(new Merge(frame.recordKey(), record)));
+    frame
+        .record()
+        .ifPresent(record -> {
+          batch.add(new Merge(frame.recordKey(), record));
+          RangeWrites.entriesFor(frame.recordKey(), record)
+              .forEach((key, entry) -> batch.add(new Merge(key, entry)));
+        });
     batchBytes += frame.key().size() + frame.value().size();
     if (batchBytes >= BATCH_BYTES) {
       flushBatch();

@@ -8,20 +8,17 @@ import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.KeyPosition;
-import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.handler.MapSweep;
 import network.wcn.domain.replication.handler.PurgeList;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 
-/** Keeps a database's {@link PurgeList} and its list of {@link MapSweep}s complete. */
-final class MapLists {
-  private static final List<MapKey> KEYS = List.of(PurgeList.KEY, MapSweep.PENDING_SWEEPS);
+/** Keeps a database's {@link PurgeList} complete. */
+final class PurgeEntries {
 
-  private MapLists() {}
+  private PurgeEntries() {}
 
   /** Appends the entries for each map header among {@code merges}. */
   static List<Merge> withEntries(List<Merge> merges) {
@@ -36,20 +33,16 @@ final class MapLists {
   }
 
   /**
-   * Returns {@code ranges} without the positions of the lists, which name maps of all shards. A
+   * Returns {@code ranges} without the position of the list, which names maps of all shards. The
    * list goes with its shard only if a client's key has the same position, since that must not
    * stay.
    */
-  static List<PositionRange> withoutLists(RecordStore store, List<PositionRange> ranges) {
-    List<PositionRange> left = ranges;
-    for (MapKey list : KEYS) {
-      long position = KeyPosition.of(list.key());
-      if (ranges.stream().anyMatch(range -> range.contains(position))
-          && holdsOnlyEntries(store, position)) {
-        left = left.stream().flatMap(range -> without(range, position)).toList();
-      }
-    }
-    return left;
+  static List<PositionRange> withoutList(RecordStore store, List<PositionRange> ranges) {
+    long position = KeyPosition.of(PurgeList.KEY.key());
+    return ranges.stream().anyMatch(range -> range.contains(position))
+            && holdsOnlyEntries(store, position)
+        ? ranges.stream().flatMap(range -> without(range, position)).toList()
+        : ranges;
   }
 
   private static boolean holdsOnlyEntries(RecordStore store, long position) {

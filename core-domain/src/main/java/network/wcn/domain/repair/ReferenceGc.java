@@ -1,35 +1,35 @@
 package network.wcn.domain.repair;
 
 /**
- * The fallback for servers that cannot take part in a full repair: the reference implementation and
- * releases before 0.6.0. They give no evidence, so they are assumed to have a tombstone once it is
- * a day old, and GC does not wait for them. If one has missed a delete, only the majority vote on
- * {@linkplain network.wcn.domain.record.OldValues old values} keeps the value from coming back.
+ * The rule for servers of the reference, which cannot take part in a full repair. They give no
+ * evidence, so they are assumed to have a tombstone once it is a day old, and GC does not wait for
+ * them. If one has missed a delete, only the majority vote on {@linkplain
+ * network.wcn.domain.record.OldValues old values} keeps the value from coming back.
  *
  * @see "docs/deploy/mixed-networks.md#consistency"
  */
-final class LegacyGc {
+final class ReferenceGc {
   /** The tombstone time that such a server allows: it does not hold GC back. */
   static final long NO_LIMIT = Long.MAX_VALUE;
 
-  /** How often a legacy peer is probed, to detect its upgrade. */
+  /** How often a reference peer is probed, to detect its upgrade. */
   static final long PROBE_SECONDS = 60;
 
   private static final int UNANSWERED_CALLS = 3;
   private static final int UNANSWERED_CALLS_AFTER_A_REPAIR = 30;
   private static final long MAX_SECONDS_WITHOUT_CHECK_IN = 3_600;
 
-  private LegacyGc() {}
+  private ReferenceGc() {}
 
   /**
-   * Returns whether a peer counts as a legacy server. An overloaded server ends a call without a
+   * Returns whether a peer counts as a reference server. An overloaded server ends a call without a
    * reply just like one that does not support the call, so a single call proves nothing. A peer
    * that has completed a repair before gets more attempts.
    *
    * @param unansweredCalls how many calls in a row the peer has ended without a reply
    */
   static boolean appliesToPeer(RepairHistory.Peer peer, int unansweredCalls) {
-    return peer.isLegacy() || appliesToNode(peer.generation() != 0, unansweredCalls);
+    return peer.isReference() || appliesToNode(peer.generation() != 0, unansweredCalls);
   }
 
   /** Applies the rule of {@link #appliesToPeer} to the calls to one node. */
@@ -39,7 +39,7 @@ final class LegacyGc {
   }
 
   /**
-   * Returns whether a database's own nodes count as legacy servers, so that its GC waits for no
+   * Returns whether a database's own nodes count as reference servers, so that its GC waits for no
    * peer.
    *
    * @param secondsWithoutCheckIn for how long it has received writes without any node checking in

@@ -1,0 +1,51 @@
+package network.wcn.app.db.store;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.upgrade.RangeWrites;
+import network.wcn.port.storage.Merge;
+import network.wcn.port.storage.RecordStore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Brings an open database to the format of this release, before it serves. Each step can be
+ * interrupted and repeated. The engines convert their own files when they open them.
+ *
+ * @see "docs/reference/compatibility.md#migrations"
+ */
+final class DirectoryUpgrade {
+  private static final Logger log = LoggerFactory.getLogger(DirectoryUpgrade.class);
+
+  private DirectoryUpgrade() {}
+
+  /** Closes {@code store} if it fails. */
+  static void run(Path directory, RecordStore store) {
+    try {
+      ReleaseMark.set(directory);
+    } catch (IOException e) {
+      // A full disk must not keep the database from serving reads and deletes.
+      log.atWarn().setCause(e).log("Could not mark the directory with this release");
+    }
+    try {
+      int maps = RangeWrites.applyPending(store, writes -> store(store, writes));
+      if (maps > 0) {
+        log.atInfo().addKeyValue("maps", maps).log("Maps of release 0.7.0 were converted");
+      }
+    } catch (RuntimeException e) {
+      store.close();
+      throw e;
+    }
+  }
+
+  private static void store(RecordStore store, Map<RecordKey, StoredRecord> writes) {
+    var _ =
+        store.apply(
+            writes.entrySet().stream()
+                .map(write -> new Merge(write.getKey(), write.getValue()))
+                .toList());
+  }
+}

@@ -1,0 +1,96 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.MapPage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.upgrade.MapConversion;
+import network.wcn.domain.upgrade.TtlNotes;
+
+/**
+ * Serves the {@code get} of a {@linkplain MapTtl TTL note} in native mode, and first runs the
+ * {@link MapConversion} if the note's map needs it. A client sends that read before an atomic step
+ * on a map that may be unconverted.
+ */
+final class ConversionCoordination extends ParentCoordination {
+  /** A gateway that has not learned of native mode yet may still be using a younger note. */
+  private static final long MIN_AGE_TO_DELETE_SECONDS = 60;
+
+  private final MapKey map;
+  private final CoordinationContext ofMap;
+
+  private Optional<StoredRecord> header = Optional.empty();
+
+  ConversionCoordination(MapKey map, CoordinationContext context, ClusterView view) {
+    super(context);
+    this.map = map;
+    this.ofMap = context.forShard(ShardId.of(map.key()), view);
+  }
+
+  @Override
+  void askFirst() {
+    run(
+        Coordination.of(new Operation.Get(MapTtl.noteOf(map)), context),
+        note ->
+            run(
+                Coordination.of(TtlNotes.scanOf(map), context),
+                marks -> readHeader(((Answer.Found) note).record(), ((Answer.Page) marks).page())));
+  }
+
+  private void readHeader(Optional<LiveRecord> note, MapPage marks) {
+    run(
+        new StoredRecordCoordination(
+            MapHeader.keyOf(map), new ReferenceReplies(Map.of()), ofMap, stored -> header = stored),
+        unused -> convert(note, TtlNotes.of(map, note, marks)));
+  }
+
+  private void convert(Optional<LiveRecord> note, TtlNotes notes) {
+    long now = context.nowUnixSeconds();
+    boolean isNeeded =
+        header
+            .filter(stored -> stored.header().isRemembered(now))
+            .map(stored -> MapConversion.isOld(stored, now))
+            .orElse(note.isPresent() || !notes.inexactFields().isEmpty());
+    if (isNeeded) {
+      run(KeyCoordination.converting(notes, now, ofMap), unused -> finish(note, notes));
+    } else {
+      finish(note, notes);
+    }
+  }
+
+  /** Deletes the note, which could otherwise apply to a later map with the same key. */
+  private void finish(Optional<LiveRecord> note, TtlNotes notes) {
+    long now = context.nowUnixSeconds();
+    StorageResponse answer = StorageResponse.of(new Answer.Found(note));
+    if (notes.ofMap().isExplicit()
+        && note.orElseThrow().version().unixSeconds() + MIN_AGE_TO_DELETE_SECONDS < now) {
+      Operation delete = new Operation.Del(MapTtl.noteOf(map), new RecordVersion(now * 1_000_000));
+      nested.begin(Coordination.of(delete, context), unused -> calls.answer(answer));
+    } else {
+      calls.answer(answer);
+    }
+  }
+
+  private void run(Coordination step, Consumer<Answer> next) {
+    nested.begin(
+        step,
+        response -> {
+          if (response instanceof StorageResponse.Succeeded succeeded) {
+            next.accept(succeeded.answer());
+          } else {
+            calls.answer(response);
+          }
+        });
+  }
+}
