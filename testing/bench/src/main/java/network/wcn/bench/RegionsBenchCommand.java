@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
     description = {
       "Measures reads and writes of the Java client from each region of a devnet, through a "
           + "coordinator and with direct calls, and checks every answer.",
-      "If the devnet is finalized, it also measures a lock and an atomic write of a field.",
+      "In native mode, it also measures a lock and an atomic write of a field.",
       "The \"limit\" column is the lowest possible latency of a quorum: the round trip to the"
           + " nearest majority of a key's replicas."
     },

@@ -136,9 +136,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   @Option(
       names = "--hazard",
       paramLabel = "NAME",
-      description =
-          "Add a hazard that is known to break a guarantee, such as range_writes. These are"
-              + " otherwise left out. See testing/simulator/README.md.")
+      description = "Add a hazard, such as one_way_partitions, to those that each seed draws.")
   private List<Hazard> hazards = new ArrayList<>();
 
   @Override
@@ -191,7 +189,7 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   }
 
   private Plan planOf(long seed) {
-    Plan drawn = Plan.draw(seed).without(Hazard::isKnownToFail);
+    Plan drawn = Plan.draw(seed);
     Plan plan =
         drawn.with(schedule.orElse(drawn.schedule())).with(workload.orElse(drawn.workload()));
     for (Hazard hazard : hazards) {
@@ -203,9 +201,6 @@ public final class SimulateCommand implements Callable<Integer>, TopLevelCommand
   /** Runs the seeds from {@code first} on and returns how many failed. */
   private long run(long first, PrintStream out) {
     out.println("seeds " + first + " to " + (first + seeds - 1));
-    if (hazards.isEmpty()) {
-      out.println("without the known failures, see testing/simulator/README.md#known-failures");
-    }
     Conditions.Log log =
         seeds == 1 ? new Conditions.Log(out::println, _ -> {}) : Conditions.Log.NONE;
     long started = System.nanoTime();

@@ -167,7 +167,8 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
       DevnetFile file =
           plan(devnet.network().directory())
               .generate()
-              .withReplicas(shape.replicas(directoryOption));
+              .withReplicas(shape.replicas(directoryOption))
+              .withCompatibleMode(reference.needsCompatibleMode());
       requireUsableChain(file);
       ReferenceServers referenceServers = reference.ofNew(file, directoryOption);
       devnet.network().create(file);

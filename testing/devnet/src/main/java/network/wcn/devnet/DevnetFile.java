@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param replicas the replicas per shard in the first placement; absent if the network begins with
  *     the uniform layout
  * @param apps the names of its relays and its gateway, such as {@code relay-1}
+ * @param compatible whether the network begins in compatible mode, in which the reference may be a
+ *     member
  */
 public record DevnetFile(
     Chain chain,
@@ -44,7 +46,8 @@ public record DevnetFile(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Incentives incentives,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Integer replicas,
     @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
-        List<String> apps) {
+        List<String> apps,
+    @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean compatible) {
   /** The file's name in a network's directory. */
   public static final String NAME = "devnet.json";
 
@@ -62,7 +65,16 @@ public record DevnetFile(
   /** Makes the file of a network without rewards. */
   public DevnetFile(
       Chain chain, String encryptionKey, Client client, List<Operator> operators, int memoryMib) {
-    this(chain, encryptionKey, client, operators, memoryMib, null, null, List.of());
+    this(
+        chain,
+        encryptionKey,
+        client,
+        operators,
+        memoryMib,
+        null,
+        null,
+        List.of(),
+        /* compatible= */ false);
   }
 
   /**
@@ -285,12 +297,34 @@ public record DevnetFile(
   public record NamedServer(ServerName name, Server server) {}
 
   public DevnetFile withMemory(int mib) {
-    return new DevnetFile(chain, encryptionKey, client, operators, mib, incentives, replicas, apps);
+    return new DevnetFile(
+        chain, encryptionKey, client, operators, mib, incentives, replicas, apps, compatible);
+  }
+
+  DevnetFile withCompatibleMode(boolean isCompatible) {
+    return new DevnetFile(
+        chain,
+        encryptionKey,
+        client,
+        operators,
+        memoryMib,
+        incentives,
+        replicas,
+        apps,
+        isCompatible);
   }
 
   DevnetFile withReplicas(Optional<Integer> count) {
     return new DevnetFile(
-        chain, encryptionKey, client, operators, memoryMib, incentives, count.orElse(null), apps);
+        chain,
+        encryptionKey,
+        client,
+        operators,
+        memoryMib,
+        incentives,
+        count.orElse(null),
+        apps,
+        compatible);
   }
 
   /** Returns a copy with these apps added. */
@@ -300,7 +334,7 @@ public record DevnetFile(
             .distinct()
             .toList();
     return new DevnetFile(
-        chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all);
+        chain, encryptionKey, client, operators, memoryMib, incentives, replicas, all, compatible);
   }
 
   Optional<Incentives> findIncentives() {
@@ -326,12 +360,13 @@ public record DevnetFile(
         extended.memoryMib,
         findIncentives().orElseThrow().withStaker(stakingKey),
         replicas,
-        apps);
+        apps,
+        compatible);
   }
 
   DevnetFile withIncentives(Incentives other) {
     return new DevnetFile(
-        chain, encryptionKey, client, operators, memoryMib, other, replicas, apps);
+        chain, encryptionKey, client, operators, memoryMib, other, replicas, apps, compatible);
   }
 
   /**
@@ -376,7 +411,8 @@ public record DevnetFile(
         memoryMib / operators.size() * changed.size(),
         incentives,
         replicas,
-        apps);
+        apps,
+        compatible);
   }
 
   /** Returns this file with the database of operator {@code number} on three other ports. */

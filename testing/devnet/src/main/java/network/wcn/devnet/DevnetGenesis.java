@@ -15,7 +15,10 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -40,7 +43,11 @@ final class DevnetGenesis {
   static Genesis of(DevnetFile file) {
     return new Genesis(
         ChainSigner.of(file.chain().ownerPrivateKey()).account(),
-        SettingsCodec.encode(NetworkSettings.DEFAULTS),
+        ReleaseSettings.appliedTo(
+            SettingsCodec.encode(NetworkSettings.DEFAULTS),
+            file.compatible()
+                ? NetworkReleases.NONE
+                : NetworkReleases.NONE.finalizing(ReleaseFence.OWN)),
         file.operators().stream().map(operator -> entry(file, operator)).toList());
   }
 

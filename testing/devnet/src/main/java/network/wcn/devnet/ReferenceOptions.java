@@ -39,6 +39,17 @@ final class ReferenceOptions {
               + "whole operator (default with --reference: all).")
   private List<String> chosen = List.of();
 
+  @Option(
+      names = "--compatible",
+      description =
+          "Start a new network in compatible mode, so that the reference can join later (default with --reference).")
+  private boolean isCompatible;
+
+  /** Returns whether a new network begins in compatible mode. */
+  boolean needsCompatibleMode() {
+    return isCompatible || directory.isGiven() || !chosen.isEmpty();
+  }
+
   /** Returns which servers run the reference in a new network. */
   ReferenceServers ofNew(DevnetFile file, Output output) {
     List<ServerName> names =

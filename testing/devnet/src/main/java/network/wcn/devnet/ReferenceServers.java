@@ -91,6 +91,10 @@ record ReferenceServers(String directory, Set<String> servers) {
       throw new CommandException(
           "the reference cannot run in a devnet with --regions or --replicas; use another --dir");
     }
+    if (!servers.isEmpty() && !network.compatible()) {
+      throw new CommandException(
+          "the reference cannot run in a devnet in native mode; start one with --compatible in another --dir");
+    }
     servers.stream().map(ServerName::parse).forEach(this::executable);
     return this;
   }

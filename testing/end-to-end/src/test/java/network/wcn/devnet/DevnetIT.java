@@ -63,7 +63,7 @@ class DevnetIT {
   @BeforeAll
   void start() {
     System.setProperty(ServerCommand.EVENT_LOOPS_PROPERTY, "2"); // As on operators' machines.
-    network = new TestDevnet(directory);
+    network = new TestDevnet(directory, "--compatible");
     checkedNamespace = network.file().clientNamespaces().get(1);
     try (WcnClient client = network.connect()) {
       Records records = client.namespace(checkedNamespace);

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -32,7 +33,6 @@ class RedisHistoryIT {
   @Test
   void expiryKillsAndAMigrationLeaveAHistoryOfRedis() throws Exception {
     try (TestDevnet network = start()) {
-      CommandRun _ = network.owner("admin", "release", "finalize", "--yes");
       try (SkewedGateways gateways = new SkewedGateways(network);
           RedisHistory history =
               new RedisHistory("redis", List.of(gateways.start(AHEAD), gateways.start(BEHIND)))) {
@@ -48,13 +48,12 @@ class RedisHistoryIT {
   }
 
   /**
-   * Until a network is finalized, gateways keep hashes as release 0.6.0 does. Each load must be
-   * rejected for the one fault that it provokes, and only the last has gateways with unequal
-   * clocks.
+   * In compatible mode, gateways keep a hash as separate fields. Each load must be rejected for the
+   * one fault that it provokes, and only the last has gateways with unequal clocks.
    */
   @Test
   void hashesWithoutAtomicKeysAreCaught() throws Exception {
-    try (TestDevnet network = start();
+    try (TestDevnet network = start("--compatible");
         SkewedGateways gateways = new SkewedGateways(network)) {
       String ahead = gateways.start(AHEAD);
 
@@ -98,8 +97,12 @@ class RedisHistoryIT {
     fail("no history has shown the fault " + name);
   }
 
-  private TestDevnet start() {
-    TestDevnet network = new TestDevnet(directory, "--chain", "raft", "--gateway");
+  private TestDevnet start(String... options) {
+    TestDevnet network =
+        new TestDevnet(
+            directory,
+            Stream.concat(Stream.of("--chain", "raft", "--gateway"), Stream.of(options))
+                .toArray(String[]::new));
     network.shortenWaits();
     return network;
   }

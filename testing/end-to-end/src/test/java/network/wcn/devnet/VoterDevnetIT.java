@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.List;
 import network.wcn.harness.Extended;
-import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -45,7 +44,6 @@ class VoterDevnetIT {
   @Test
   @Order(2)
   void killedDatabasesAndAKilledNodeLeaveLegalHistories() throws Exception {
-    CommandRun _ = network.owner("admin", "release", "finalize", "--yes");
     try (SkewedGateways gateways = new SkewedGateways(network);
         RedisHistory redis =
             new RedisHistory(

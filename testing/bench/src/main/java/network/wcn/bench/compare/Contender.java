@@ -34,9 +34,8 @@ public enum Contender {
           || ((this == VALKEY || this == KVROCKS) && load != Load.READS_BESIDE_SCRIPTS);
     }
     return switch (this) {
-      case SERVER -> true;
-      // A new devnet is not finalized, so it has no atomic keys.
-      case SEPARATE, REFERENCE -> !load.isLocks();
+      case SERVER, SEPARATE -> true;
+      case REFERENCE -> !load.isLocks();
       case ETCD, GATEWAY_1, VALKEY, KVROCKS, GATEWAY_3, CASSANDRA -> !load.hasMaps();
     };
   }

@@ -152,15 +152,11 @@ final class Peer implements RpcService, AutoCloseable {
     Announcement ownAnnouncement =
         new Announcement(id, List.of(new Heartbeat(port, heartbeats.incrementAndGet(), 0)));
     Bytes request =
-        InstanceCodec.encodeRequest(
-            new HeartbeatRequest(ownAnnouncement, Optional.of(machineAnnouncement)));
+        InstanceCodec.encodeRequest(new HeartbeatRequest(ownAnnouncement, machineAnnouncement));
     var _ = call(link(), StorageMethod.HEARTBEATS, request);
   }
 
-  /**
-   * Answers a copy request with no records, and proxies other streams, such as comparisons, back to
-   * the real machine.
-   */
+  /** Answers a copy request with no records. */
   @Override
   public void serveStream(InboundStream stream) {
     try (FrameStream caller = stream.frames()) {
@@ -170,22 +166,10 @@ final class Peer implements RpcService, AutoCloseable {
         caller.send(
             DataTransferCodec.encodeMessage(new ReadDataMessage.Item(new DataItem.Done(0))));
         caller.finish();
-      } else {
-        try (FrameStream back = link().open(stream.method(), newDeadline())) {
-          forwardFrames(caller, back);
-          forwardFrames(back, caller);
-        }
       }
     } catch (LinkException _) {
       // The real machine retries.
     }
-  }
-
-  private static void forwardFrames(FrameStream from, FrameStream to) {
-    for (Optional<Bytes> next = from.receive(); next.isPresent(); next = from.receive()) {
-      to.send(next.get());
-    }
-    to.finish();
   }
 
   /** Copies the real machine's records repeatedly, as fast as it serves a joiner. Blocks. */

@@ -14,10 +14,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import network.wcn.adapter.quic.QuicSettings;
-import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.db.backup.BackupDirectory;
 import network.wcn.app.db.backup.BackupSettings;
@@ -26,21 +23,13 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.wiring.engine.EngineChoice;
 import network.wcn.bench.load.ProcessMemory;
-import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.replication.comparison.ShardComparison;
-import network.wcn.domain.replication.comparison.ShardPage;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
-import network.wcn.port.rpc.FrameStream;
-import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
-import network.wcn.wire.identity.SecretKey;
-import network.wcn.wire.storage.ShardPageCodec;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,9 +49,6 @@ class LargeDatabaseBenchIT {
   private static final Duration PHASE = Duration.ofSeconds(5);
   private static final int STEADY_PER_SECOND = 1_000;
   private static final int AT_FULL_SPEED = 0;
-
-  /** What one of 16 operators compares in a cycle, if it holds all shards. */
-  private static final int COMPARED_SHARDS = ShardId.COUNT / 16;
 
   private static final WallClock WHEN_WRITTEN = () -> LargeDataSet.WRITTEN_SECONDS * 1_000_000;
   private static final String PASSWORD = "password of a benchmark";
@@ -98,7 +84,6 @@ class LargeDatabaseBenchIT {
     try (Run run = new Run("start", data, count, Duration.ofMinutes(1), backups)) {
       run.warmUp(run.load::mix);
       run.underLoad("steady load alone", LargeDatabaseBenchIT::letPhasePass);
-      run.underLoad("comparison of replicas", run::compare);
       run.underLoad("backup", () -> run.post("/db_dump/v1"));
       run.atFullSpeed("reads", run.load::read);
       evictFromPageCache(data);
@@ -235,24 +220,6 @@ class LargeDatabaseBenchIT {
           micros.getValueAtPercentile(99) / 1e3,
           load.takeFailedAttempts(),
           ProcessMemory.peak(server.process().handle()) / 1_000_000);
-    }
-
-    /** Asks for the hashes of shards, as a node does, but without pauses. */
-    int compare() {
-      try (RpcTransport transport = QuicLibrary.chosen().open(QuicSettings.of(SecretKey.random()));
-          FrameStream call =
-              Transfer.open(transport, server.target("secondary"), StorageMethod.COMPARE)) {
-        for (int shard = 0; shard < COMPARED_SHARDS; shard++) {
-          ShardComparison comparison = new ShardComparison(new ShardId(shard), clock.unixSeconds());
-          call.send(ShardPageCodec.encodeRequest(comparison.begin().request()));
-        }
-        call.finish();
-        for (int shard = 0; shard < COMPARED_SHARDS; shard++) {
-          ShardPage page = ShardPageCodec.decodePage(call.receive().orElseThrow());
-          assertEquals(Optional.empty(), page.coveredUntil(), "one page covers a shard");
-        }
-      }
-      return COMPARED_SHARDS;
     }
 
     String post(String path) throws IOException, InterruptedException {
