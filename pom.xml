@@ -108,6 +108,7 @@
     <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <chicory.version>1.7.5</chicory.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <dagger.version>2.61</dagger.version>
     <!-- 2.51 and 2.52 need org.safere:safere, which does not resolve here. -->
     <error-prone.version>2.50.0</error-prone.version>
@@ -374,6 +375,11 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit-junit5</artifactId>
         <version>${archunit.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -46,6 +46,11 @@
       <artifactId>dagger</artifactId>
     </dependency>
     <dependency>
+      <!-- The JDK does not read byte order marks. -->
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>

@@ -28,19 +28,18 @@ public record BackupSecret(Bytes passphrase, Bytes verbatim) {
    * @throws BackupException if it cannot be read or is empty
    */
   public static BackupSecret read(Path path) {
-    TextFile file;
+    Bytes content;
     try {
-      file = TextFile.read(path);
+      content = TextFile.readBytes(path);
     } catch (InputException e) {
       throw new BackupException(
           DatabaseBackupProblem.ENCRYPTION_SECRET_MISSING,
           "the encryption secret " + e.getMessage(),
           e);
     }
-    Bytes verbatim = withoutLastLineEnd(file.bytes());
+    Bytes verbatim = withoutLastLineEnd(content);
     String text =
-        TextFile.trim(
-            file.lines().stream().map(line -> TextFile.trim(line.text())).collect(joining("\n")));
+        TextFile.trim(TextFile.decode(content).lines().map(TextFile::trim).collect(joining("\n")));
     if (text.isEmpty()) {
       throw new BackupException(
           DatabaseBackupProblem.ENCRYPTION_SECRET_EMPTY, "the encryption secret is empty: " + path);

@@ -74,7 +74,7 @@ final class PassphraseSource {
     // Reread only a regular file, because a pipe can be read only once.
     return Optional.ofNullable(file)
         .filter(Files::isRegularFile)
-        .map(path -> TextFile.read(path).bytes().toUtf8().strip().toCharArray());
+        .map(path -> TextFile.readBytes(path).toUtf8().strip().toCharArray());
   }
 
   private char[] ask(String prompt) {

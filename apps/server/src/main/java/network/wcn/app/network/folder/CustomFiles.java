@@ -64,7 +64,7 @@ record CustomFiles(Path folder, Map<String, SettingsText> generated) {
     return name.matches(CustomSettings.FILE_NAME)
         && Files.isRegularFile(folder.resolve(name))
         && folder.resolve(name).toFile().length() <= MAX_FILE_BYTES
-        && TextFile.isDecoded(TextFile.read(folder.resolve(name)).text());
+        && TextFile.isDecoded(TextFile.decode(TextFile.readBytes(folder.resolve(name))));
   }
 
   private Map<String, String> changesIn(String file) {

@@ -1,6 +1,6 @@
 /**
- * Reads user input: text files in any common encoding, keys, JSON and process arguments. Start at
- * {@link network.wcn.app.base.input.TextFile}.
+ * Reads user input: text files, keys, JSON, paths and addresses. Start at {@link
+ * network.wcn.app.base.input.TextFile}.
  */
 @NullMarked
 package network.wcn.app.base.input;

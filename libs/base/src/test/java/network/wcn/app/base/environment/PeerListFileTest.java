@@ -28,7 +28,7 @@ class PeerListFileTest {
         List.of(
             "\uFEFF%s\n# the shop\n%s # billing\n",
             "%s\r\n\r\n%s\r\n", "%s, %s,", "\"%s\";\n'%s'", "Peer ID: %s\n - %s\u00A0")) {
-      for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+      for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
         Path file =
             Files.writeString(directory.resolve("clients"), form.formatted(SHOP, BILLING), charset);
         assertEquals(Set.of(SHOP, BILLING), PeerListFile.read(file), form);

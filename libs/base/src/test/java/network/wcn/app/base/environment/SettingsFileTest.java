@@ -103,7 +103,7 @@ class SettingsFileTest {
   void everyEncodingAndLineEndGivesTheSameSettings() throws IOException {
     for (String end : List.of("\n", "\r\n", "\r")) {
       String text = ("# Müller's\n" + CLEAN).replace("\n", end);
-      for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, ISO_8859_1)) {
+      for (Charset charset : List.of(UTF_8, ISO_8859_1)) {
         assertEquals(EXPECTED, read(text, charset), charset.name());
       }
       for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE)) {
@@ -171,6 +171,18 @@ class SettingsFileTest {
     assertEquals(
         "[db.env, line 1: is neither UTF-8 nor UTF-16; save the file as UTF-8]",
         problems(environment("ADMIN_PASSWORD=grün", ISO_8859_1, Map.of())));
+  }
+
+  @Test
+  void utf16WithoutAByteOrderMarkIsRefusedOnce() throws IOException {
+    for (Charset charset : List.of(UTF_16LE, UTF_16BE)) {
+      Environment in = environment(CLEAN, charset, Map.of());
+
+      String problems = problems(in);
+
+      assertTrue(problems.contains("db.env, line 1: has a NUL character"), problems);
+      assertEquals(1, in.problems().size(), problems);
+    }
   }
 
   @Test
@@ -245,7 +257,7 @@ class SettingsFileTest {
     String value = "it's $(true) `true` \"grün\" \\ & *";
     Path file = directory.resolve("node.env");
     Files.writeString(
-        file, "JAVA_OPTS: " + value.replace("\\", "\\\\") + "\r\nwrong\r\n", UTF_16LE);
+        file, "\uFEFFJAVA_OPTS: " + value.replace("\\", "\\\\") + "\r\nwrong\r\n", UTF_16LE);
     Path script = directory.resolve("script");
     Files.writeString(
         script,

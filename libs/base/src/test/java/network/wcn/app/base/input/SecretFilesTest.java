@@ -44,7 +44,7 @@ class SecretFilesTest {
             "# the database\n\"<key>\" # since May",
             "export SECRET_KEY='<key>'")) {
       assertEquals(KEY, read(form, StandardCharsets.UTF_8), form);
-      assertEquals(KEY, read(form, StandardCharsets.UTF_16LE), form);
+      assertEquals(KEY, read(form, StandardCharsets.UTF_16), form);
     }
   }
 
