@@ -1,6 +1,5 @@
 package network.wcn.app.db;
 
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
@@ -22,7 +21,7 @@ public final class Main {
       System.exit(DatabaseCommand.execute(arguments));
     }
     ServerProcess.run((lifecycle, readiness) ->
-        DatabaseComponent.of(DatabaseSettings.from(ProcessText.environment()))
+        DatabaseComponent.of(DatabaseSettings.from(System.getenv()))
             .server()
             .start(lifecycle, readiness));
   }

@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the start script of the packages with a file of settings from Windows, and no locale. */
+/**
+ * Runs the start script of the packages with a file of settings from Windows, and an unknown
+ * locale.
+ */
 class LauncherTest {
   private static final String NODE = SecretKey.random().peerId().toString();
   private static final String SETTINGS =
@@ -72,6 +75,7 @@ class LauncherTest {
         new ProcessBuilder(
             Stream.concat(Stream.of("sh", home + "/bin/wcn-db"), Stream.of(arguments)).toList());
     builder.environment().keySet().removeIf(name -> !name.equals("PATH"));
+    builder.environment().put("LANG", "not_INSTALLED");
     builder.environment().put("WCN_SETTINGS", file.toString());
     Process process = builder.redirectErrorStream(true).start();
     String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
@@ -85,6 +89,14 @@ class LauncherTest {
     assertEquals(ExitStatus.DONE, config.status(), config.printed());
     assertTrue(config.printed().contains(NODE), config.printed());
     assertFalse(config.printed().contains("seen = yes"), config.printed());
+  }
+
+  @Test
+  void aPathMayHaveAnyLetters() throws Exception {
+    Ended config = run(SETTINGS.replace("/var/lib/wcn", "/var/lib/grün"), "config");
+
+    assertEquals(ExitStatus.DONE, config.status(), config.printed());
+    assertTrue(config.printed().contains("/var/lib/grün"), config.printed());
   }
 
   /** Returns the flags with which a server would run; Java prints them and ends. */

@@ -3,7 +3,6 @@ package network.wcn.app.node;
 import java.util.Arrays;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.TopLevelCommands;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
@@ -33,7 +32,7 @@ public final class Main {
       System.exit(NodeCommand.execute(arguments));
     }
     ServerProcess.run((lifecycle, readiness) ->
-        new NodeServer(NodeComponent.of(NodeSettings.from(ProcessText.environment())))
+        new NodeServer(NodeComponent.of(NodeSettings.from(System.getenv())))
             .start(lifecycle, readiness));
   }
 }

@@ -15,7 +15,6 @@ import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.environment.Environment;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.StandardStreams;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.ClientAppDoctor;
@@ -62,7 +61,7 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
   private final Function<NetworkAccess, WcnClient> connector;
 
   public GatewayCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public GatewayCommand(Map<String, String> variables) {
@@ -129,7 +128,7 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
     if (from.isPresent() == to.isPresent()) {
       throw options.wrongUsage("give either --from or --to");
     }
-    Optional<String> password = Optional.ofNullable(ProcessText.environment().get("REDISCLI_AUTH"));
+    Optional<String> password = Optional.ofNullable(System.getenv("REDISCLI_AUTH"));
     RedisAddress address =
         options.checked(() -> RedisAddress.parse(from.orElseGet(to::orElseThrow), password));
     RedisServer.Options access = redis.resolve(address, options);

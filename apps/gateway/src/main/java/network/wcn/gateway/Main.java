@@ -1,7 +1,6 @@
 package network.wcn.gateway;
 
 import network.wcn.app.base.command.CommandShell;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
@@ -21,6 +20,6 @@ public final class Main {
           CommandShell.of(new GatewayCommand()).setCommandName("wcn gateway").execute(arguments));
     }
     ServerProcess.run((lifecycle, readiness) ->
-        GatewayServer.start(GatewaySettings.from(ProcessText.environment()), lifecycle, readiness));
+        GatewayServer.start(GatewaySettings.from(System.getenv()), lifecycle, readiness));
   }
 }

@@ -1,7 +1,6 @@
 package network.wcn.relay;
 
 import network.wcn.app.base.command.CommandShell;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.ServerProcess;
@@ -24,7 +23,7 @@ public final class Main {
     }
     ServerProcess.run((lifecycle, readiness) ->
         RelayServer.start(
-            RelaySettings.from(ProcessText.environment()),
+            RelaySettings.from(System.getenv()),
             NetworkAccess::connect,
             lifecycle,
             readiness,

@@ -6,7 +6,6 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.Environment;
-import network.wcn.app.base.input.ProcessText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -25,7 +24,7 @@ public final class RelayCommand extends CommandGroup implements TopLevelCommand 
   private final Map<String, String> variables;
 
   public RelayCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public RelayCommand(Map<String, String> variables) {

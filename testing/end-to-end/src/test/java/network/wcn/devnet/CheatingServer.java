@@ -20,7 +20,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import network.wcn.adapter.quic.QuicSettings;
 import network.wcn.adapter.quic.library.QuicLibrary;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.service.DatabaseServer;
@@ -80,7 +79,7 @@ final class CheatingServer {
 
   /** It acknowledges every write, and finds nothing under the lost keys. */
   private static DatabaseServer forgetfulDatabase(Predicate<RecordKey> isLost) {
-    DatabaseSettings settings = DatabaseSettings.from(ProcessText.environment());
+    DatabaseSettings settings = DatabaseSettings.from(System.getenv());
     WallClock clock = WallClock.system();
     PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
     StoreEngine real = settings.storage().engine().engine(false, clock, metrics);
@@ -154,7 +153,7 @@ final class CheatingServer {
   }
 
   private static NodeServer node(UnaryOperator<RpcTransport> modification) {
-    NodeAdapters real = NodeComponent.of(NodeSettings.from(ProcessText.environment()));
+    NodeAdapters real = NodeComponent.of(NodeSettings.from(System.getenv()));
     Provider<RpcTransport> transports = () -> modification.apply(real.transports().get());
     return new NodeServer(
         proxy(

@@ -13,7 +13,6 @@ import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.doctor.SupportBundle;
 import network.wcn.app.base.environment.Environment;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.db.backup.BackupException;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.switching.CopyException;
@@ -51,7 +50,7 @@ public final class DatabaseCommand extends CommandGroup implements TopLevelComma
   private final Map<String, String> variables;
 
   public DatabaseCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public DatabaseCommand(Map<String, String> variables) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.GivenVariables;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.port.storage.engine.StoreDirectory;
@@ -99,7 +98,7 @@ final class DatabaseOptions {
         return database.variables();
       }
     }
-    return ProcessText.environment();
+    return System.getenv();
   }
 
   private void requireSettings(Environment in) {

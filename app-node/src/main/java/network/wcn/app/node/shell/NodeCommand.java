@@ -18,7 +18,6 @@ import network.wcn.app.base.doctor.SupportBundle;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.CommonSettings;
 import network.wcn.app.base.lifecycle.StartException;
 import network.wcn.app.node.service.membership.ClusterLinks;
@@ -54,7 +53,7 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
   private final Map<String, String> variables;
 
   public NodeCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public NodeCommand(Map<String, String> variables) {

@@ -21,7 +21,6 @@ import network.wcn.app.base.command.ProgressLine;
 import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.input.InputException;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.network.folder.NewDirectory;
 import network.wcn.app.network.plan.Machine;
@@ -92,7 +91,7 @@ final class RestoreCommand implements Callable<Integer> {
   private void restoreFromBucket(Account owner, NetworkPlan freshPlan) throws IOException {
     boolean isFile = source.matches("s3://.+/.+\\.wcn");
     int end = isFile ? source.lastIndexOf('/') : source.length();
-    Environment in = new Environment(ProcessText.environment());
+    Environment in = new Environment(System.getenv());
     try (BackupStore bucket = in.finish(S3Settings.read(source.substring(0, end), in)).open()) {
       if (isFile) {
         restore(bucket, source.substring(end + 1), owner, freshPlan);

@@ -12,7 +12,6 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.GivenVariables;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
@@ -67,7 +66,7 @@ public final class ServerCommand extends CommandGroup implements TopLevelCommand
   @Mixin private SingleMachine single = new SingleMachine();
 
   public ServerCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public ServerCommand(Map<String, String> environment) {

@@ -1,7 +1,6 @@
 package network.wcn.app.voter;
 
 import network.wcn.app.base.command.CommandShell;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.EntryPoint;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.base.log.LogConfigurator;
@@ -21,6 +20,6 @@ public final class Main {
           CommandShell.of(new VoterCommand()).setCommandName("wcn voter").execute(arguments));
     }
     ServerProcess.run((lifecycle, readiness) ->
-        new VoterServer(VoterSettings.from(ProcessText.environment())).start(lifecycle, readiness));
+        new VoterServer(VoterSettings.from(System.getenv())).start(lifecycle, readiness));
   }
 }

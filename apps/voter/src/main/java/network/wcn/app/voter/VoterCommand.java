@@ -10,7 +10,6 @@ import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.environment.Environment;
-import network.wcn.app.base.input.ProcessText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +29,7 @@ public final class VoterCommand extends CommandGroup implements TopLevelCommand 
   private final Map<String, String> variables;
 
   public VoterCommand() {
-    this(ProcessText.environment());
+    this(System.getenv());
   }
 
   public VoterCommand(Map<String, String> variables) {

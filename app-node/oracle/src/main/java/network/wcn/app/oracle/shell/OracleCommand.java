@@ -17,7 +17,6 @@ import network.wcn.app.base.command.TopLevelCommand;
 import network.wcn.app.base.command.VariableSource;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.oracle.service.OracleServer;
 import network.wcn.app.oracle.service.Reporter;
@@ -64,7 +63,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
    * are the node command's.
    */
   protected Map<String, String> variables() {
-    return parent instanceof VariableSource source ? source.variables() : ProcessText.environment();
+    return parent instanceof VariableSource source ? source.variables() : System.getenv();
   }
 
   @Command(

@@ -1,7 +1,6 @@
 package network.wcn.app.base.command;
 
-import network.wcn.app.base.input.InputException;
-import network.wcn.app.base.input.ProcessText;
+import network.wcn.app.base.input.TextFile;
 import picocli.CommandLine;
 
 /**
@@ -15,14 +14,17 @@ final class CheckedCommandLine extends CommandLine {
   }
 
   @Override
-  public int execute(String... decoded) {
-    String[] arguments;
-    try {
-      arguments = ProcessText.arguments(decoded);
-    } catch (InputException e) {
-      Output.of(this, CommandShell.wantsJson(decoded))
-          .failure(String.valueOf(e.getMessage()), new JsonObject().put("kind", "WrongUsage"));
-      return ExitStatus.WRONG_USAGE;
+  public int execute(String... arguments) {
+    // Java turns invalid bytes into U+FFFD, so different keys would become equal.
+    for (int i = 0; i < arguments.length; i++) {
+      if (!TextFile.isDecoded(arguments[i])) {
+        Output.of(this, CommandShell.wantsJson(arguments))
+            .failure(
+                "argument %d: is not UTF-8; use a UTF-8 locale, or hex: for a key, field or value"
+                    .formatted(i + 1),
+                new JsonObject().put("kind", "WrongUsage"));
+        return ExitStatus.WRONG_USAGE;
+      }
     }
     int status = super.execute(arguments);
     // Help and a few commands do not print through Output, which checks every line.

@@ -12,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import network.wcn.app.base.environment.SettingsFile.Assignment;
 import network.wcn.app.base.input.InputException;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.input.UserPath;
 import network.wcn.app.base.input.WrongValueException;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +70,7 @@ public final class GivenVariables {
 
   /** Returns the variables of this process, skipping files and lines that cannot be read. */
   public static GivenVariables ofProcess() {
-    return new GivenVariables(ProcessText.environment());
+    return new GivenVariables(System.getenv());
   }
 
   /**

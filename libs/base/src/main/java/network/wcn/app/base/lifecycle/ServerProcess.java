@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Map;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.Readiness;
-import network.wcn.app.base.input.ProcessText;
 import network.wcn.app.base.log.StandardError;
 import network.wcn.app.base.memory.RealMemoryBreaker;
 import network.wcn.port.time.Ticker;
@@ -33,7 +32,7 @@ public final class ServerProcess {
 
   /** Runs a server until a signal ends it. Does not return. */
   public static void run(Starter starter) {
-    run(ProcessText.environment(), starter);
+    run(System.getenv(), starter);
   }
 
   /** Like {@link #run(Starter)}, but reads {@code LOCKDOWN_FILE} from {@code variables}. */
