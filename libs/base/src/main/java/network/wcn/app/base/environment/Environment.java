@@ -203,19 +203,7 @@ public final class Environment {
     if (!TextFile.isDecoded(text)) {
       throw new WrongValueException("is not UTF-8");
     }
-    Optional<String> leftover =
-        variable.assignment().isEmpty() ? Leftovers.in(text) : Optional.empty();
-    T value;
-    try {
-      value = type.parse(type.secret() ? checkNotExampleKey(variable, text) : text);
-    } catch (WrongValueException e) {
-      throw leftover.map(WrongValueException::new).orElse(e);
-    }
-    // Any text is a valid path or password, so their parsers cannot detect the quotes, comments or
-    // line endings that Docker, systemd or a shell leave.
-    if (leftover.isPresent() && (value instanceof Path || type.secret())) {
-      throw new WrongValueException(leftover.get());
-    }
+    T value = type.parse(type.secret() ? checkNotExampleKey(variable, text) : text);
     if (value instanceof OperatorId || value instanceof Namespace) {
       TypedAddress.warningAbout(text).ifPresent(found -> warning(variable.name(), found));
     }

@@ -222,17 +222,21 @@ class SettingsFileTest {
   }
 
   @Test
-  void whatAnotherParserLeavesInTheEnvironmentIsNamed() {
+  void aVariableOfTheEnvironmentIsTakenLiterally() {
+    Environment in = new Environment(Map.of("ADMIN_PASSWORD", "'a' #b"));
+
+    assertEquals("'a' #b", in.finish(Settings.read(in)).password());
+  }
+
+  @Test
+  void aWrongVariableOfTheEnvironmentIsShownAsItIs() {
     Map.of(
-            Map.of("ADMIN_PASSWORD", "hunter2\r"), "carriage return",
-            Map.of("ADMIN_PASSWORD", "hunter2  # Admin password"), "has a comment",
-            Map.of("DUMP_DIR", "\"/backups\""), "has quotes",
-            Map.of("ALLOWED_PEER_IDS", PEER + " # node"), "has a comment",
+            Map.of("ALLOWED_PEER_IDS", "node\u200B2"), "is \"node<U+200B>2\"",
             Map.of("export ALLOWED_PEER_IDS", "x"), "expected ALLOWED_PEER_IDS",
             Map.of("\uFEFFREGION ", "x"), "expected REGION")
         .forEach((variables, cause) -> {
           String problems = problems(new Environment(variables));
-          assertTrue(problems.contains(cause) && !problems.contains("hunter2"), problems);
+          assertTrue(problems.contains(cause), problems);
         });
   }
 
