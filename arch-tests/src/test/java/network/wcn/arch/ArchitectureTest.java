@@ -224,6 +224,7 @@ class ArchitectureTest {
               "io.netty..",
               "org.slf4j..",
               "com.fasterxml.jackson..",
+              "org.apache.commons.io..",
               "com.dylibso.chicory..",
               "wcn.generated",
               "picocli..")

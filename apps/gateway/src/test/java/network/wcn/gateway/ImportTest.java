@@ -1,10 +1,13 @@
 package network.wcn.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.commons.io.input.CircularInputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,6 +162,23 @@ class ImportTest {
 
     assertThat(printed.toString()).contains("{\"key\":\"huge\",\"skipped\":\"larger than 8 MiB\"}");
     assertEquals("$1", call("GET after"));
+  }
+
+  @Test
+  void anEndlessValueStopsTheImportAtItsLine() throws IOException {
+    InputStream original = System.in;
+    byte[] start = "{\"key\":\"before\",\"value\":\"1\"}\n{\"value\":\"".getBytes(UTF_8);
+    try (InputStream endless =
+        new SequenceInputStream(
+            new ByteArrayInputStream(start),
+            new CircularInputStream(new byte[] {'x'}, /* targetByteCount= */ -1))) {
+      System.setIn(endless);
+      assertEquals(1, CopyTest.run(gateway, printed, "import", "-"));
+    } finally {
+      System.setIn(original);
+    }
+
+    assertThat(printed.toString()).contains("standard input:2: has a value that is too large");
   }
 
   @Test

@@ -1,7 +1,11 @@
 package network.wcn.gateway.copy;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.io.JsonEOFException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
@@ -14,14 +18,30 @@ import java.util.stream.Stream;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.StandardStreams;
 import network.wcn.domain.Bytes;
+import org.apache.commons.io.input.BoundedInputStream;
 
 /** Reads an export from a file, a pipe or standard input. */
 public final class FileSource implements Source {
   /** How much of an oversized key or field name is printed. */
   private static final int SHOWN_BYTES = 100;
 
+  /**
+   * The longest string that is read, so that its item can be skipped by name. The parser holds
+   * several copies of it. Jackson's default has room for every valid item.
+   */
+  private static final int MAX_STRING_LENGTH =
+      Math.clamp(
+          Runtime.getRuntime().maxMemory() / 16,
+          StreamReadConstraints.DEFAULT_MAX_STRING_LEN,
+          Integer.MAX_VALUE / 4);
+
   private final ObjectMapper json =
-      new ObjectMapper().enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+      new ObjectMapper(
+          JsonFactory.builder()
+              .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+              .streamReadConstraints(
+                  StreamReadConstraints.builder().maxStringLength(MAX_STRING_LENGTH).build())
+              .build());
   private final Path file;
   private final CopyReport report;
 
@@ -52,10 +72,10 @@ public final class FileSource implements Source {
   }
 
   private void read(InputStream in, long sizeBytes, Consumer<Item> consumer) throws IOException {
-    LongStringFilter filtered = new LongStringFilter(in);
-    try (JsonParser parser = json.createParser(filtered)) {
+    BoundedInputStream counted = BoundedInputStream.builder().setInputStream(in).get();
+    try (JsonParser parser = json.createParser(counted)) {
       for (Optional<Item> item = next(parser); item.isPresent(); item = next(parser)) {
-        report.reached(filtered.inputBytes(), sizeBytes);
+        report.reached(counted.getCount(), sizeBytes);
         pass(item.get(), consumer);
       }
     }
@@ -88,6 +108,8 @@ public final class FileSource implements Source {
               + parser.currentLocation().getLineNr(),
           switch (e) {
             case JsonEOFException _ -> "invalid JSON: the input ends in the middle of a line";
+            case StreamConstraintsException _ ->
+                "has a value that is too large to read; split or remove it, since the limit is 8 MiB";
             case JsonProcessingException syntax ->
                 "invalid JSON: "
                     + syntax.getOriginalMessage()
