@@ -106,6 +106,7 @@
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.0</awaitility.version>
     <aws-sdk.version>2.59.7</aws-sdk.version>
+    <ayza.version>10.1.2</ayza.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <chicory.version>1.7.5</chicory.version>
     <commons-io.version>2.22.0</commons-io.version>
@@ -385,6 +386,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.hakky54</groupId>
+        <artifactId>ayza</artifactId>
+        <version>${ayza.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

@@ -55,6 +55,11 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <!-- Reads PEM files, and makes trust and key managers without hand-built key stores. -->
+      <groupId>io.github.hakky54</groupId>
+      <artifactId>ayza</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

@@ -1,39 +1,34 @@
 package network.wcn.app.base.environment;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManager;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.base.input.TextFile;
-import org.jspecify.annotations.Nullable;
+import nl.altindag.ssl.SSLFactory;
+import nl.altindag.ssl.util.CertificateUtils;
+import nl.altindag.ssl.util.KeyManagerUtils;
+import nl.altindag.ssl.util.TrustManagerUtils;
 
 /**
  * Makes outgoing HTTPS connections trust the certificate authorities of the machine, those in
@@ -49,7 +44,10 @@ public final class SystemTrust {
   static final String FILE = "SSL_CERT_FILE";
   static final String DIRECTORIES = "SSL_CERT_DIR";
 
-  /** Where Debian, Red Hat, SUSE and other distributions keep their bundle. */
+  /**
+   * Where Debian, Red Hat, SUSE and other distributions keep their bundle. ayza's own search also
+   * finds the authorities in {@code /usr/share/ca-certificates} that an administrator has disabled.
+   */
   private static final List<String> BUNDLES =
       List.of(
           "/etc/ssl/certs/ca-certificates.crt",
@@ -57,7 +55,6 @@ public final class SystemTrust {
           "/etc/ssl/ca-bundle.pem",
           "/etc/ssl/cert.pem");
 
-  private static final Pattern PEM = Pattern.compile("-----BEGIN CERTIFICATE-----([^-]+)-----END");
   private static final SystemTrust INSTANCE = new SystemTrust();
 
   @GuardedBy("SystemTrust.class")
@@ -128,16 +125,18 @@ public final class SystemTrust {
     cachedManager = Optional.empty();
   }
 
+  /** Returns a context with the client certificate that the JDK's default one would present. */
   SSLContext context() {
-    try {
-      return context(clientKeys());
-    } catch (GeneralSecurityException | IOException e) {
-      throw new IllegalStateException("TLS cannot be set up: " + e.getMessage(), e);
+    if (System.getProperty("javax.net.ssl.keyStore", "").isEmpty()) {
+      return context(new KeyManager[0]);
     }
+    SSLFactory identity = SSLFactory.builder().withSystemPropertyDerivedIdentityMaterial().build();
+    return context(KeyManagerUtils.toArray(identity.getKeyManager().orElseThrow()));
   }
 
   private SSLContext context(KeyManager[] clientKeys) {
     try {
+      // The JDK adds the check of host names to a plain trust manager; ayza's contexts do not.
       SSLContext context = SSLContext.getInstance("TLS");
       context.init(clientKeys, new TrustManager[] {new ReloadingTrustManager()}, null);
       return context;
@@ -146,68 +145,31 @@ public final class SystemTrust {
     }
   }
 
-  /** Returns the client certificate that the JDK's default context would present. */
-  private static KeyManager[] clientKeys() throws GeneralSecurityException, IOException {
-    String file = System.getProperty("javax.net.ssl.keyStore", "");
-    if (file.isEmpty()) {
-      return new KeyManager[0];
-    }
-    char[] password = System.getProperty("javax.net.ssl.keyStorePassword", "").toCharArray();
-    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
-    keys.init(KeyStore.getInstance(Path.of(file).toFile(), password), password);
-    return keys.getKeyManagers();
-  }
-
-  private X509TrustManager load() throws GeneralSecurityException, IOException {
-    Set<Certificate> authorities = new HashSet<>(List.of(managerOf(null).getAcceptedIssuers()));
+  private X509TrustManager load() throws CertificateException {
+    Set<X509Certificate> authorities = new HashSet<>(CertificateUtils.getJdkTrustedCertificates());
     sources.forEach(source -> authorities.addAll(certificatesIn(source)));
     if (authorities.isEmpty()) {
       throw new CertificateException("this machine has no CA certificates");
     }
-    KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-    store.load(null, null);
-    for (Certificate authority : authorities) {
-      store.setCertificateEntry(String.valueOf(store.size()), authority);
-    }
-    return managerOf(store);
+    return TrustManagerUtils.createTrustManager(List.copyOf(authorities));
   }
 
-  private static X509TrustManager managerOf(@Nullable KeyStore store)
-      throws GeneralSecurityException {
-    TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-    factory.init(store);
-    return (X509TrustManager) factory.getTrustManagers()[0];
-  }
-
-  /** Skips what is unreadable, so that one bad entry does not disable the others. */
-  private static List<Certificate> certificatesIn(Path source) {
+  /** Skips what is unreadable, so that one bad file does not disable the others. */
+  private static List<X509Certificate> certificatesIn(Path source) {
     try (Stream<Path> files = Files.walk(source, 1, FileVisitOption.FOLLOW_LINKS)) {
-      return files
-          .filter(Files::isRegularFile)
-          .flatMap(file -> PEM.matcher(textOf(file)).results())
-          .flatMap(block -> parse(block.group(1)).stream())
-          .toList();
+      return files.filter(Files::isRegularFile).flatMap(SystemTrust::parse).toList();
     } catch (IOException | UncheckedIOException _) {
       return List.of();
     }
   }
 
-  private static String textOf(Path file) {
+  private static Stream<X509Certificate> parse(Path file) {
     try {
-      return TextFile.read(file).text();
-    } catch (InputException _) {
-      return "";
-    }
-  }
-
-  private static Optional<Certificate> parse(String base64) {
-    try {
-      return Optional.of(
-          CertificateFactory.getInstance("X.509")
-              .generateCertificate(
-                  new ByteArrayInputStream(Base64.getMimeDecoder().decode(base64))));
-    } catch (CertificateException | IllegalArgumentException _) {
-      return Optional.empty();
+      String pem =
+          TextFile.read(file).text().lines().map(TextFile::trim).collect(Collectors.joining("\n"));
+      return CertificateUtils.parsePemCertificate(pem).stream().map(X509Certificate.class::cast);
+    } catch (InputException | IllegalArgumentException _) {
+      return Stream.empty();
     }
   }
 
@@ -240,7 +202,7 @@ public final class SystemTrust {
         X509TrustManager manager = cached.isPresent() ? cached.get() : load();
         manager.checkServerTrusted(chain, authType);
         cachedManager = Optional.of(manager);
-      } catch (GeneralSecurityException | IOException e) {
+      } catch (CertificateException e) {
         cachedManager = Optional.empty();
         throw new CertificateException(explain(chain, e), e);
       }

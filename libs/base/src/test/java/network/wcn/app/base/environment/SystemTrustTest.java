@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -98,6 +99,14 @@ class SystemTrustTest {
     Files.writeString(directory.resolve("ca.pem"), "# Our CA\n" + pem("damaged") + certificate);
 
     assertEquals(204, status(context, "127.0.0.1"));
+  }
+
+  @Test
+  void aPastedCertificateFromWindowsIsTrusted() throws Exception {
+    String pasted = certificate.indent(2).replace("\n", " \r\n");
+    Files.writeString(directory.resolve("ca.pem"), pasted, StandardCharsets.UTF_16);
+
+    assertEquals(204, status(trusting("SSL_CERT_FILE", "ca.pem"), "127.0.0.1"));
   }
 
   @Test
