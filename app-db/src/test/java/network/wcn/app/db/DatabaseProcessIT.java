@@ -28,23 +28,30 @@ import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
@@ -60,6 +67,8 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.json.ApiResult;
+import network.wcn.wire.json.MetricsJson;
 import network.wcn.wire.storage.RepairCodec;
 import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.Test;
@@ -115,12 +124,16 @@ class DatabaseProcessIT {
   }
 
   private static StorageResponse ask(RpcTransport transport, int port, Operation operation) {
-    RpcMethod method = StorageCodec.method(operation);
+    return ask(transport, port, StorageRequest.ofClient(operation));
+  }
+
+  private static StorageResponse ask(RpcTransport transport, int port, StorageRequest request) {
+    RpcMethod method = StorageCodec.method(request.operation());
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
     try (RpcLink link = dial(transport, port)) {
       link.call(
           method,
-          StorageCodec.encodeRequest(StorageRequest.ofClient(operation)),
+          StorageCodec.encodeRequest(request),
           Deadline.after(Ticker.system(), TIMEOUT),
           CallOutcome.completing(answer));
       return StorageCodec.decodeResponse(method, answer.join());
@@ -150,6 +163,41 @@ class DatabaseProcessIT {
     URI uri = URI.create("http://127.0.0.1:" + process.port("metrics") + path);
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString());
+    }
+  }
+
+  @Test
+  @Timeout(120)
+  void usageIncludesReadsOfAtomicKeys() throws Exception {
+    MapKey key = new MapKey(new Namespace(OperatorId.ZERO, 0), Bytes.utf8("key"));
+    var read =
+        new ReplicaRequest.ReadKey(
+            KeySelection.of(key), RequestTrailer.Detail.FULL, WallClock.system().unixSeconds());
+    try (RpcTransport transport = QuicLibrary.chosen().open(QuicSettings.of(NODE));
+        DatabaseProcess process = start()) {
+      int port = process.port("secondary");
+      var _ = ask(transport, port, ReplicaMessages.toWire(read, 0));
+
+      Usage usage = usage(transport, port);
+
+      assertEquals(1, usage.reads());
+      assertTrue(usage.storedBytes() > 0);
+    }
+  }
+
+  private static Usage usage(RpcTransport transport, int port) throws InterruptedException {
+    InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    Deadline deadline = Deadline.after(Ticker.system(), TIMEOUT);
+    try (RpcLink link = transport.dial(new LinkTarget(KEY.peerId(), address, Api.METRICS), LINK)) {
+      assertTrue(link.awaitOpen(deadline));
+      Bytes request = MetricsJson.REQUEST.encode(MetricsJson.USAGE);
+      ApiResult<String> reply =
+          MetricsJson.RESPONSE.decode(
+              link.callAndWait(MetricsMethod.GET_METRICS, request, deadline));
+      if (reply instanceof ApiResult.Ok<String>(String text)) {
+        return MetricsJson.USAGE_ANSWER.decode(Bytes.utf8(text));
+      }
+      throw new AssertionError(reply);
     }
   }
 

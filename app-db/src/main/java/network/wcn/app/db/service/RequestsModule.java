@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.inject.Singleton;
+import network.wcn.app.base.disk.DiskGauges;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.memory.MemoryBudget;
@@ -16,6 +17,7 @@ import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.service.gc.GcService;
 import network.wcn.app.db.service.metrics.StorageAccounting;
+import network.wcn.app.db.service.metrics.UsageMeter;
 import network.wcn.app.db.service.request.AllowedPeers;
 import network.wcn.app.db.service.request.DatabaseService;
 import network.wcn.app.db.service.request.GuardedService;
@@ -40,6 +42,7 @@ import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcTransport;
+import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 
@@ -177,6 +180,13 @@ final class RequestsModule {
   @Provides
   static List<CallMetrics> callMetrics(Metrics metrics) {
     return DatabaseService.metricsIn(metrics);
+  }
+
+  @Provides
+  @Singleton
+  static UsageMeter usage(Path directory, Metrics metrics) {
+    return new UsageMeter(
+        new DiskGauges(metrics).withTimeLimit("stored_bytes", () -> FileTree.sizeBytes(directory)));
   }
 
   @Provides

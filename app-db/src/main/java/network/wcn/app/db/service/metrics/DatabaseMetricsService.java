@@ -6,7 +6,6 @@ import java.util.Optional;
 import javax.inject.Inject;
 import javax.inject.Singleton;
 import network.wcn.app.base.metrics.PrometheusMetrics;
-import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.app.db.service.request.AllowedPeers;
 import network.wcn.app.db.service.request.ReaderThreads;
 import network.wcn.domain.api.Api;
@@ -34,14 +33,16 @@ public final class DatabaseMetricsService implements RpcService {
   private final PrometheusMetrics metrics;
   private final ReaderThreads threads;
   private final StorageAccounting accounting;
-  private final UsageMeter meter = new UsageMeter();
+  private final UsageMeter meter;
 
   @Inject
   public DatabaseMetricsService(
       AllowedPeers allowed,
       PrometheusMetrics metrics,
       ReaderThreads threads,
-      StorageAccounting accounting) {
+      StorageAccounting accounting,
+      UsageMeter meter) {
+    this.meter = meter;
     this.accounting = accounting;
     this.allowed = allowed;
     this.metrics = metrics;
@@ -84,15 +85,14 @@ public final class DatabaseMetricsService implements RpcService {
   }
 
   private Runnable prepareReply(InboundCall call, String target) {
-    String text = metrics.text();
     ApiResult<String> result =
-        target.equals(MetricsJson.USAGE) ? usage(text) : new ApiResult.Ok<>(text);
+        target.equals(MetricsJson.USAGE) ? usage() : new ApiResult.Ok<>(metrics.text());
     return () -> answer(call, result);
   }
 
-  private ApiResult<String> usage(String metricsText) {
+  private ApiResult<String> usage() {
     return meter
-        .read(new PrometheusText(metricsText))
+        .read()
         .<ApiResult<String>>map(
             usage -> new ApiResult.Ok<>(MetricsJson.USAGE_ANSWER.encode(usage).toUtf8()))
         .orElseGet(() -> new ApiResult.Err<>(ApiError.internal("the disk does not answer")));

@@ -1,38 +1,49 @@
 package network.wcn.app.db.service.metrics;
 
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Optional;
-import network.wcn.app.base.metrics.PrometheusText;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleSupplier;
 import network.wcn.domain.incentive.Usage;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
 
-/**
- * Reports what this database has served and stores, for an oracle's accounting. The figures come
- * from the existing metrics, so operations pay nothing extra for them.
- */
-final class UsageMeter {
-  private static final List<String> READS =
-      List.of(
-          "get", "get_exp", "hget", "hget_exp", "hcard", "hscan", "compare_and_set", "list_keys");
-  private static final List<String> WRITES =
-      List.of("set", "del", "set_exp", "hset", "hdel", "hset_exp");
-
+/** Counts what this database has served and stores, for an oracle's accounts. Thread-safe. */
+public final class UsageMeter {
   private final long runId = new SecureRandom().nextLong(Integer.MAX_VALUE);
+  private final LongAdder reads = new LongAdder();
+  private final LongAdder writes = new LongAdder();
+  private final DoubleSupplier storedBytes;
 
-  /** Returns empty until the size of the directory has been measured. */
-  Optional<Usage> read(PrometheusText metrics) {
-    return metrics
-        .values("wcn_db_directory_bytes")
-        .mapToObj(bytes ->
-            new Usage(
-                runId, countFinished(metrics, READS), countFinished(metrics, WRITES), (long) bytes))
-        .findFirst();
+  /** {@code storedBytes} gives the size of the data directory, or NaN while that is unknown. */
+  public UsageMeter(DoubleSupplier storedBytes) {
+    this.storedBytes = storedBytes;
   }
 
-  private static long countFinished(PrometheusText metrics, List<String> operations) {
-    return operations.stream()
-        .flatMapToDouble(name -> metrics.values("futures_finished_count", "op_name", name))
-        .mapToLong(count -> (long) count)
-        .sum();
+  /** Counts a request that has been answered, with or without success. */
+  public void count(StorageRequest request) {
+    (isWrite(request) ? writes : reads).increment();
+  }
+
+  /** A Paxos step is sent as a read, but stores a promise or a log. */
+  private static boolean isWrite(StorageRequest request) {
+    return switch (request.operation()) {
+      case Operation.Write _, Operation.CompareAndSet _, Operation.UpdateKey _ -> true;
+      case Operation.Read _, Operation.ReadKey _, Operation.ListKeys _, Operation.Batch _ ->
+          request.trailer().filter(UsageMeter::isBallot).isPresent();
+    };
+  }
+
+  private static boolean isBallot(RequestTrailer trailer) {
+    return trailer instanceof RequestTrailer.Ballot || trailer instanceof RequestTrailer.KeyBallot;
+  }
+
+  /** Returns empty until the size of the directory has been measured. */
+  public Optional<Usage> read() {
+    double bytes = storedBytes.getAsDouble();
+    return Double.isNaN(bytes)
+        ? Optional.empty()
+        : Optional.of(new Usage(runId, reads.sum(), writes.sum(), (long) bytes));
   }
 }

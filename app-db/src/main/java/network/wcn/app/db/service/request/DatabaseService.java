@@ -11,6 +11,7 @@ import javax.inject.Singleton;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.commit.StoreRefusals;
+import network.wcn.app.db.service.metrics.UsageMeter;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.domain.api.Api;
@@ -73,6 +74,7 @@ public final class DatabaseService implements RpcService {
   private final WallClock clock;
   private final Ticker ticker;
   private final List<CallMetrics> metrics;
+  private final UsageMeter usage;
 
   @Inject
   public DatabaseService(
@@ -89,7 +91,8 @@ public final class DatabaseService implements RpcService {
       RebuildListener listener,
       WallClock clock,
       Ticker ticker,
-      List<CallMetrics> metrics) {
+      List<CallMetrics> metrics,
+      UsageMeter usage) {
     this.allowed = allowed;
     this.store = store;
     this.handler = handler;
@@ -106,6 +109,7 @@ public final class DatabaseService implements RpcService {
     this.clock = clock;
     this.ticker = ticker;
     this.metrics = metrics;
+    this.usage = usage;
   }
 
   /**
@@ -143,7 +147,9 @@ public final class DatabaseService implements RpcService {
   @Override
   public void serve(InboundCall call) {
     StorageRequest request = StoragePayloads.readRequest(call.method(), call.payload());
-    StorageCall tracked = new StorageCall(call, metricsOf(call.method(), request), ticker);
+    StorageCall tracked =
+        new StorageCall(
+            call, metricsOf(call.method(), request), () -> usage.count(request), ticker);
     execute(handler.handle(request, unixMillis()), request, tracked);
   }
 

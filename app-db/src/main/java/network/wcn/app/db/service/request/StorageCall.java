@@ -14,12 +14,14 @@ import network.wcn.wire.storage.StoragePayloads;
 final class StorageCall {
   private final InboundCall call;
   private final CallMetrics metrics;
+  private final Runnable onAnswer;
   private final Ticker ticker;
   private final long begunNanos;
 
-  StorageCall(InboundCall call, CallMetrics metrics, Ticker ticker) {
+  StorageCall(InboundCall call, CallMetrics metrics, Runnable onAnswer, Ticker ticker) {
     this.call = call;
     this.metrics = metrics;
+    this.onAnswer = onAnswer;
     this.ticker = ticker;
     this.begunNanos = ticker.nanos();
     metrics.begun();
@@ -40,6 +42,7 @@ final class StorageCall {
       payload = StoragePayloads.of(StorageResponse.of(Refusal.lowMemory()));
     }
     metrics.finished(ticker.nanos() - begunNanos);
+    onAnswer.run();
     call.answer(payload);
   }
 

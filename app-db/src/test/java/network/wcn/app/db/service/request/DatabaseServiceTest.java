@@ -26,6 +26,7 @@ import network.wcn.app.db.service.Samples;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.gc.EngineGcTime;
+import network.wcn.app.db.service.metrics.UsageMeter;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.service.transfer.ShardDrops;
@@ -36,6 +37,7 @@ import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.incentive.Usage;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Answer;
@@ -107,6 +109,7 @@ class DatabaseServiceTest {
           new EngineGcTime(Samples.CLOCK),
           Ticker.system(),
           metrics);
+  private final UsageMeter usage = new UsageMeter(() -> 5);
   private final DatabaseService service = serviceFor(new AllowedPeers(Set.of()), Ticker.system());
 
   private List<MergeResult> applyOnceSynced(List<Merge> merges) {
@@ -141,7 +144,8 @@ class DatabaseServiceTest {
         RebuildListener.NONE,
         () -> clockUnixMillis * 1_000,
         ticker,
-        DatabaseService.metricsIn(metrics));
+        DatabaseService.metricsIn(metrics),
+        usage);
   }
 
   @AfterEach
@@ -237,6 +241,25 @@ class DatabaseServiceTest {
     slowSync.complete(true);
 
     assertEquals(Optional.of(VALUE), draftOf(selection, reading.response()).single().value());
+  }
+
+  @Test
+  void usageCountsPlainAndAtomicRequests() {
+    KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
+    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS);
+    var prepare =
+        new ReplicaRequest.PrepareKey(
+            selection, VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis);
+
+    ask(SET);
+    ask(GET);
+    ask(ReplicaMessages.toWire(read, 0));
+    ask(ReplicaMessages.toWire(prepare, 0));
+    ask(ReplicaMessages.toWire(new ReplicaRequest.Prepare(SET.recordKey(), VERSION), 0));
+    assertFalse(isAnsweredTooLate(GET));
+
+    Usage counted = usage.read().orElseThrow();
+    assertEquals(new Usage(counted.run(), /* reads= */ 2, /* writes= */ 3, 5), counted);
   }
 
   /** Otherwise its update could renew a key that the read has seen as expired. */

@@ -50,14 +50,16 @@ public final class DiskGauges implements Metrics {
 
   @Override
   public void gauge(String name, DoubleSupplier value, String... labels) {
+    metrics.gauge(name, withTimeLimit(name, value), labels);
+  }
+
+  /** Returns a supplier that reads {@code value} as these gauges do; NaN until a reading ends. */
+  public DoubleSupplier withTimeLimit(String name, DoubleSupplier value) {
     AtomicReference<Double> last = new AtomicReference<>(Double.NaN);
-    metrics.gauge(
-        name,
-        () -> {
-          read(name, () -> last.set(value.getAsDouble()));
-          return last.get();
-        },
-        labels);
+    return () -> {
+      read(name, () -> last.set(value.getAsDouble()));
+      return last.get();
+    };
   }
 
   private void read(String name, Runnable read) {
