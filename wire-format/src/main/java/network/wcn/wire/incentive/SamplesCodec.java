@@ -78,13 +78,6 @@ public final class SamplesCodec {
     return text.toString();
   }
 
-  /** Returns encoded samples in format 1, without their audits, usage and signatures. */
-  public static String toFormatOne(String encoded) {
-    return encoded
-        .replaceAll("(?m)^(audits|failed|usage|signed) .*\n", "")
-        .replace("wcn-samples 2 ", "wcn-samples 1 ");
-  }
-
   /**
    * Returns the samples with a signature by {@code key}, which attests that they are all of that
    * oracle's samples at {@code time}.

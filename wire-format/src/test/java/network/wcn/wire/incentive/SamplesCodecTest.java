@@ -75,8 +75,6 @@ class SamplesCodecTest {
 
     assertThat(SamplesCodec.encode(signed)).isEqualTo(FORMAT_2_WITH_USAGE);
     assertThat(SamplesCodec.decode(EPOCH, FORMAT_2_WITH_USAGE)).isEqualTo(signed);
-    assertThat(SamplesCodec.toFormatOne(FORMAT_2_WITH_USAGE))
-        .isEqualTo("wcn-samples 1 epoch 2870\n0 7 240U 19200000\nend\n");
   }
 
   @ParameterizedTest
@@ -114,8 +112,6 @@ class SamplesCodecTest {
 
     assertThat(SamplesCodec.encode(signed)).isEqualTo(FORMAT_2);
     assertThat(SamplesCodec.decode(EPOCH, FORMAT_2)).isEqualTo(signed);
-    assertThat(SamplesCodec.toFormatOne(FORMAT_2))
-        .isEqualTo("wcn-samples 1 epoch 2870\n0 7 240U 19200000\nend\n");
   }
 
   @ParameterizedTest

@@ -21,12 +21,9 @@ import network.wcn.wire.incentive.SamplesCodec;
  * limit and a size limit.
  */
 public final class OracleClient {
-  public static final String SAMPLES = "/samples/";
-  public static final String REPORTS = "/reports/";
+  public static final String SAMPLES = "/v2/samples/";
+  public static final String REPORTS = "/v2/reports/";
   public static final String SIGNATURES = "/signatures/";
-
-  /** The prefix of the paths that reply in format 2. Oracles of release 0.3.0 lack them. */
-  public static final String FORMAT_2 = "/v2";
 
   public static final SettingType<URI> URL = SettingType.url(List.of("http", "https"));
 
@@ -99,10 +96,7 @@ public final class OracleClient {
 
   private <T> T fetch(String path, int maxBytes, Function<String, T> decoder) throws IOException {
     try {
-      HttpReply reply = get(FORMAT_2 + path, maxBytes);
-      if (reply.status() == 404) {
-        reply = get(path, maxBytes);
-      }
+      HttpReply reply = get(path, maxBytes);
       if (reply.isOk()) {
         return decoder.apply(reply.body().toUtf8());
       }

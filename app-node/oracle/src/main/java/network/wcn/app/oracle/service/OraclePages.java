@@ -16,11 +16,9 @@ import network.wcn.wire.incentive.SamplesCodec;
 
 /** Publishes an oracle's samples over HTTP, so that anyone can recompute its reports. */
 final class OraclePages {
-  private static final String FORMAT = "(" + OracleClient.FORMAT_2 + ")?";
   private static final String HASH = "(?:0x)?(\\p{XDigit}{64})";
-  private static final Pattern SAMPLES =
-      Pattern.compile(FORMAT + OracleClient.SAMPLES + "(\\d{1,9})");
-  private static final Pattern REPORT = Pattern.compile(FORMAT + OracleClient.REPORTS + HASH);
+  private static final Pattern SAMPLES = Pattern.compile(OracleClient.SAMPLES + "(\\d{1,9})");
+  private static final Pattern REPORT = Pattern.compile(OracleClient.REPORTS + HASH);
   private static final Pattern SIGNATURE = Pattern.compile(OracleClient.SIGNATURES + HASH);
 
   private final SampleStore store;
@@ -46,13 +44,12 @@ final class OraclePages {
   private Optional<Supplier<HttpReply>> pageAt(String path) {
     Matcher samples = SAMPLES.matcher(path);
     if (samples.matches()) {
-      Epoch epoch = new Epoch(Long.parseLong(samples.group(2)));
-      return Optional.of(() -> HttpReply.text(200, encoded(epoch, samples.group(1) != null)));
+      Epoch epoch = new Epoch(Long.parseLong(samples.group(1)));
+      return Optional.of(() -> HttpReply.text(200, encoded(epoch)));
     }
     Matcher report = REPORT.matcher(path);
     if (report.matches()) {
-      return Optional.of(
-          () -> ofReport(evidence(Bytes.fromHex(report.group(2)), report.group(1) != null)));
+      return Optional.of(() -> ofReport(evidence(Bytes.fromHex(report.group(1)))));
     }
     Matcher signature = SIGNATURE.matcher(path);
     if (signature.matches()) {
@@ -66,19 +63,15 @@ final class OraclePages {
         .orElseGet(() -> HttpReply.text(404, "this oracle did not compute that report\n"));
   }
 
-  private synchronized Optional<String> evidence(Bytes reportHash, boolean isFormatTwo) {
-    return store
-        .evidence(reportHash)
-        .map(text -> isFormatTwo ? text : SamplesCodec.toFormatOne(text));
+  private synchronized Optional<String> evidence(Bytes reportHash) {
+    return store.evidence(reportHash);
   }
 
   /**
    * Encodes an epoch's samples. Synchronized so that HTTP requests take at most one core, and one
    * epoch's memory, away from the probes.
    */
-  private synchronized String encoded(Epoch epoch, boolean isFormatTwo) {
-    return isFormatTwo
-        ? SamplesCodec.encode(List.of(signedSamples.apply(epoch)))
-        : SamplesCodec.toFormatOne(SamplesCodec.encode(List.of(store.samples(epoch))));
+  private synchronized String encoded(Epoch epoch) {
+    return SamplesCodec.encode(List.of(signedSamples.apply(epoch)));
   }
 }

@@ -197,6 +197,6 @@ class SampleStoreTest {
     SampleStore store = new SampleStore(directory);
     OraclePages pages = new OraclePages(store, store::samples, () -> true);
 
-    assertThat(pages.route("/samples/2870").orElseThrow().get().status()).isEqualTo(503);
+    assertThat(pages.route("/v2/samples/2870").orElseThrow().get().status()).isEqualTo(503);
   }
 }
