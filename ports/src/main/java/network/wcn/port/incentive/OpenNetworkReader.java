@@ -27,9 +27,7 @@ public interface OpenNetworkReader {
   Roster roster();
 
   /** Returns which of a roster's members have shown that they hold their data. */
-  default Holders holders(Roster roster) {
-    return Holders.UNKNOWN;
-  }
+  Holders holders(Roster roster);
 
   /**
    * Returns the stake weight that backs an owner at {@code time}. A future time assumes that
@@ -44,9 +42,7 @@ public interface OpenNetworkReader {
    * Returns the owner that {@code holder} is waiting to back again, after losing its place among
    * that owner's backers.
    */
-  default Optional<OperatorId> awaited(OperatorId holder) {
-    return Optional.empty();
-  }
+  Optional<OperatorId> awaited(OperatorId holder);
 
   /** Returns the 32 bytes that an operator's account signs to consent to an application. */
   Bytes consent(OperatorId owner, NetworkKey key, Bytes data, long validUntil);

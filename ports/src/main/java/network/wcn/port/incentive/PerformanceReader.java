@@ -7,7 +7,6 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.RegistryMessage;
@@ -44,9 +43,7 @@ public interface PerformanceReader {
   }
 
   /** Returns whether the admin has recorded that it pays an operator's epoch by hand. */
-  default boolean isPaidByHand(long id, Epoch epoch) {
-    return false;
-  }
+  boolean isPaidByHand(long id, Epoch epoch);
 
   RewardParameters parameters(Epoch epoch);
 
@@ -61,19 +58,8 @@ public interface PerformanceReader {
 
   boolean hasRole(IncentiveContract contract, Role role, OperatorId account);
 
-  /**
-   * Returns the hash that the chain keeps of a report. It is computed locally, not by a chain
-   * provider.
-   */
-  Bytes hash(EpochReport report);
-
   /** Returns the 32 bytes that keys and accounts sign for this registry, computed locally. */
   Bytes digest(RegistryMessage message);
 
-  /**
-   * Returns the reader of penalties, or empty if the deployed performance manager predates them.
-   */
-  default Optional<PenaltyReader> penalties() {
-    return Optional.empty();
-  }
+  PenaltyReader penalties();
 }

@@ -13,6 +13,10 @@ import network.wcn.port.cluster.ChainException;
 
 /** Calls the functions of one contract without transactions, and decodes their answers. */
 final class ContractReader {
+  private static final String UPGRADE_ADVICE =
+      ". If it is from an earlier release, run wcn admin incentives upgrade, or in an open network"
+          + " wcn governance propose upgrade";
+
   private final EvmConnection chain;
   private final OperatorId address;
 
@@ -38,8 +42,8 @@ final class ContractReader {
   }
 
   /**
-   * Returns whether the contract implements a function, which older or third-party contracts may
-   * lack.
+   * Returns whether the contract implements a function. Only for telling our contracts from
+   * WalletConnect's, and for what an upgrade of older contracts has to read.
    */
   boolean supports(String signature, Object... arguments) {
     try {
@@ -81,7 +85,7 @@ final class ContractReader {
     try {
       return decode(chain.call(address, Abi.call(signature, arguments)), types, convert, signature);
     } catch (RevertException reverted) {
-      throw wrongContract(signature, reverted);
+      throw new ChainException(noAnswerTo(signature) + UPGRADE_ADVICE, reverted);
     }
   }
 
@@ -93,13 +97,14 @@ final class ContractReader {
     try {
       return convert.apply(TupleType.parse(types).decode(answer.toArray()));
     } catch (IllegalArgumentException | ArithmeticException | BufferUnderflowException e) {
-      throw wrongContract(signature, e);
+      throw new ChainException(noAnswerTo(signature), e);
     }
   }
 
-  private ChainException wrongContract(String signature, Exception cause) {
-    return new ChainException(
-        "the contract at " + address + " is not the expected one: it has no answer to " + signature,
-        cause);
+  private String noAnswerTo(String signature) {
+    return "the contract at "
+        + address
+        + " is not the expected one: it has no answer to "
+        + signature;
   }
 }

@@ -110,9 +110,6 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
 
   @Override
   public Holders holders(Roster roster) {
-    if (!admission.supports("getHolders()")) {
-      return Holders.UNKNOWN;
-    }
     Tuple state = admission.read("(uint256,bool)", answer -> answer, "getHolders()");
     BigInteger unprovenSlots = state.get(0);
     Set<OperatorId> unproven = new HashSet<>();
@@ -191,10 +188,8 @@ final class EvmOpenNetworkReader implements OpenNetworkReader {
 
   @Override
   public Optional<OperatorId> awaited(OperatorId holder) {
-    return delegation.supports("awaitedBy(address)", holder)
-        ? Optional.of(delegation.readAddress("awaitedBy(address)", holder))
-            .filter(owner -> !owner.isZero())
-        : Optional.empty();
+    return Optional.of(delegation.readAddress("awaitedBy(address)", holder))
+        .filter(owner -> !owner.isZero());
   }
 
   @Override

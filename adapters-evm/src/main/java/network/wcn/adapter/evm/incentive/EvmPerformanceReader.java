@@ -13,7 +13,6 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AcceptedReport;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
-import network.wcn.domain.incentive.EpochReport;
 import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.NetworkKey;
 import network.wcn.domain.incentive.OperatorRegistry;
@@ -126,9 +125,7 @@ final class EvmPerformanceReader implements PerformanceReader {
 
   @Override
   public boolean isPaidByHand(long id, Epoch epoch) {
-    String function = "isPaidByHand(uint64,uint64)";
-    return rewards.supports(function, epoch, Abi.big(id))
-        && rewards.readBoolean(function, epoch, Abi.big(id));
+    return rewards.readBoolean("isPaidByHand(uint64,uint64)", epoch, Abi.big(id));
   }
 
   @Override
@@ -190,19 +187,12 @@ final class EvmPerformanceReader implements PerformanceReader {
   }
 
   @Override
-  public Bytes hash(EpochReport report) {
-    return Digests.of(report);
-  }
-
-  @Override
   public Bytes digest(RegistryMessage message) {
     return Digests.of(message, chain.chainId(), registry.address());
   }
 
   @Override
-  public Optional<PenaltyReader> penalties() {
-    return manager.supports("requiredOracles()")
-        ? Optional.of(new EvmPenaltyReader(chain, manager))
-        : Optional.empty();
+  public PenaltyReader penalties() {
+    return new EvmPenaltyReader(chain, manager);
   }
 }

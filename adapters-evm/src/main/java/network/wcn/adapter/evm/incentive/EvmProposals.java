@@ -66,7 +66,7 @@ final class EvmProposals {
     return open;
   }
 
-  /** Returns whether the governor can list its open proposals, which that of 0.4.0 cannot. */
+  /** The governor of 0.4.0 cannot list open proposals, but has to pass the one that replaces it. */
   private boolean listsOpenProposals() {
     return governor.supports("lateQuorumVoteExtension()");
   }

@@ -53,8 +53,8 @@ public record PooledTransaction(
   }
 
   /**
-   * Returns whether this transaction transfers no value, and has our mark or makes the same call.
-   * Releases before 0.6.0 set no mark.
+   * Returns whether this transaction transfers no value, and has our mark or makes the same call,
+   * as one sent from a wallet may.
    */
   public boolean isReplaceableBy(Queries.Call call) {
     boolean isSameCall = to.equals(call.to()) && data.equals(call.data());

@@ -143,7 +143,7 @@ final class MembershipInvariants {
       firstExitAt.putIfAbsent(now.id(), roster.now());
     }
     if (now.exit() == Exit.STAKE && !now.isCandidate()) {
-      long remaining = open.network.holders(roster).graceEnd(now, roster.rules()) - roster.now();
+      long remaining = open.holders(roster).graceEnd(now, roster.rules()) - roster.now();
       long used = secondsWithoutStake.getOrDefault(now.id(), 0L);
       checker.check(
           Invariant.GRACE_IS_BOUNDED, used + remaining <= probationSeconds() + Epoch.WEEK_SECONDS);
@@ -185,7 +185,7 @@ final class MembershipInvariants {
   private void checkLimits(int joining, List<Standing> leaving) {
     int inEpoch = newcomers.merge(Epoch.at(roster.now()), joining, Integer::sum);
     boolean isExempt = leaving.stream().anyMatch(member -> member.exit().isDropped());
-    Set<OperatorId> unproven = new HashSet<>(open.network.holders(roster).unproven());
+    Set<OperatorId> unproven = new HashSet<>(open.holders(roster).unproven());
     leaving.forEach(member -> unproven.remove(member.address()));
     checker.check(
         Invariant.NEWCOMERS_ARE_LIMITED,

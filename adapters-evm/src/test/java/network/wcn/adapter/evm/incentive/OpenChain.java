@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.LongToIntFunction;
 import java.util.function.Predicate;
@@ -41,6 +42,7 @@ import network.wcn.domain.incentive.VotingRules;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.SlotMask;
+import network.wcn.domain.open.Holders;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.domain.open.Step;
@@ -234,8 +236,15 @@ final class OpenChain implements AutoCloseable {
     return chain.attempt(account(0xff), new OpenCall.Advance());
   }
 
+  /** Also reads the contracts of 0.4.0, which treat all members as proven. */
+  Holders holders(Roster roster) {
+    return chain.reader(IncentiveContract.ADMISSION).supports("getHolders()")
+        ? network.holders(roster)
+        : new Holders(Set.of(), /* awaitsReport= */ false, Map.of());
+  }
+
   Step nextStep(Roster roster) {
-    return roster.nextStep(network.holders(roster));
+    return roster.nextStep(holders(roster));
   }
 
   /** Advances until a migration that has ended is settled. */

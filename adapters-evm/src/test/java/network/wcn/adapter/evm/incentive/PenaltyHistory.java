@@ -79,7 +79,7 @@ final class PenaltyHistory {
    */
   PenaltyHistory(IncentiveChain chain, long seed, Set<String> outcomes) {
     this.chain = chain;
-    this.reader = chain.performance.penalties().orElseThrow();
+    this.reader = chain.performance.penalties();
     this.seed = seed;
     this.random = new SplittableRandom(seed);
     this.outcomes = outcomes;

@@ -43,7 +43,7 @@ class UpgradedStateIT {
       // Within an epoch, the releases differ in which owner's weight counts.
       open.chain.moveTo(Epoch.at(open.chain.now()).end());
       Roster roster = open.network.roster();
-      Holders holders = open.network.holders(roster);
+      Holders holders = open.holders(roster);
       Map<Read, Bytes> answers = readAll(open, seed);
 
       upgrade(open);

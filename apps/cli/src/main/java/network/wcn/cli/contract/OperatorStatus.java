@@ -31,10 +31,7 @@ record OperatorStatus(JsonNode operator, JsonNode page) {
 
   private static final String READY = "ready";
 
-  /**
-   * The checks that {@link #nextSteps} words once for the whole operator, also from the page of an
-   * older node.
-   */
+  /** The checks that {@link #nextSteps} words once for the whole operator. */
   private static final Set<String> OPERATOR_CHECKS =
       Set.of(
           HealthCheck.NOT_CAUGHT_UP.id(),

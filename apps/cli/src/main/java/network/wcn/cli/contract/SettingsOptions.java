@@ -53,7 +53,7 @@ public final class SettingsOptions {
       arity = "1",
       paramLabel = "true|false",
       description =
-          "Whether clients may use verified namespaces. All operators need wcn-java."
+          "Whether clients may use verified namespaces. No operator may run the reference."
               + " Verified namespaces do not protect against an operator that runs a voter, as"
               + " every machine of wcn network does.")
   private Optional<Boolean> allowsVerifiedNamespaces = Optional.empty();

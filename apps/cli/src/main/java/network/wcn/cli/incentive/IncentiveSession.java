@@ -57,15 +57,19 @@ public final class IncentiveSession {
   /** Fails the command if a contract is too old for it. */
   public void requireUpToDate(IncentiveContract contract) {
     if (governance().isOutdated(contract)) {
-      throw outdatedError(contract);
+      throw new CommandException(
+          "the contract "
+              + contract.label()
+              + " is from an earlier release, which cannot do this: run "
+              + upgradeCommand());
     }
   }
 
-  private static CommandException outdatedError(IncentiveContract contract) {
-    return new CommandException(
-        "the contract "
-            + contract.label()
-            + " is from an earlier release, which cannot do this: run wcn admin incentives upgrade");
+  /** Returns the command that upgrades this network's contracts. */
+  String upgradeCommand() {
+    return contracts.open().isPresent()
+        ? "wcn governance propose upgrade"
+        : "wcn admin incentives upgrade";
   }
 
   public IncentiveContracts contracts() {
@@ -87,8 +91,7 @@ public final class IncentiveSession {
   }
 
   PenaltyReader penalties() {
-    Optional<PenaltyReader> penalties = performance().penalties();
-    return penalties.orElseThrow(() -> outdatedError(IncentiveContract.PERFORMANCE_MANAGER));
+    return performance().penalties();
   }
 
   public OperatorId address(IncentiveContract contract) {

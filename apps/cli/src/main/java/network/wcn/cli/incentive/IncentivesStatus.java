@@ -15,7 +15,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.Claim;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.IncentiveContract;
-import network.wcn.domain.incentive.OracleQuorum;
+import network.wcn.domain.incentive.Penalty;
 import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
@@ -54,7 +54,7 @@ final class IncentivesStatus {
           lines.add(String.format(Locale.ROOT, "  %-20s %s", contract.label(), address));
           json.put(contract.label() + "_address", address);
         });
-    addGovernance(session.governance());
+    addGovernance(session);
     addStaking(session.staking(), currentEpoch);
     session
         .contracts()
@@ -68,16 +68,14 @@ final class IncentivesStatus {
         });
   }
 
-  private void addGovernance(Governance governance) {
+  private void addGovernance(IncentiveSession session) {
+    Governance governance = session.governance();
     List<IncentiveContract> ownContracts = governance.ownContracts();
     List<IncentiveContract> outdated =
         ownContracts.stream().filter(governance::isOutdated).toList();
     if (!outdated.isEmpty()) {
-      String command =
-          ownContracts.contains(IncentiveContract.ADMISSION)
-              ? "governance propose"
-              : "admin incentives";
-      lines.add("Waiting for wcn " + command + " upgrade: " + RewardText.labels(outdated) + ".");
+      lines.add(
+          "Waiting for " + session.upgradeCommand() + ": " + RewardText.labels(outdated) + ".");
     }
     List<String> pendingAdmins =
         ownContracts.stream()
@@ -168,11 +166,10 @@ final class IncentivesStatus {
   }
 
   private void addPenalties(PerformanceReader performance, Epoch currentEpoch) {
-    Optional<PenaltyReader> reader = performance.penalties();
-    PenaltyRules current = reader.map(each -> each.rules(currentEpoch)).orElse(PenaltyRules.OFF);
-    PenaltyRules scheduled =
-        reader.map(each -> each.rules(currentEpoch.plus(1))).orElse(PenaltyRules.OFF);
-    int oracles = reader.map(PenaltyReader::quorum).orElse(OracleQuorum.ONE).required();
+    PenaltyReader reader = performance.penalties();
+    PenaltyRules current = reader.rules(currentEpoch);
+    PenaltyRules scheduled = reader.rules(currentEpoch.plus(1));
+    int oracles = reader.quorum().required();
     lines.add(
         "A report needs "
             + RewardText.count(oracles, "oracle")
@@ -187,14 +184,12 @@ final class IncentivesStatus {
     Epoch newest = performance.nextEpoch().plus(-1);
     for (RegisteredOperator operator : performance.registry().active()) {
       String name = "Operator " + operator.id() + " (" + operator.clusterAddress() + ")";
-      reader
-          .map(each -> each.penalty(newest, operator.id()))
-          .filter(penalty -> penalty.failedAuditsBps() > 0)
-          .ifPresent(penalty -> {
-            lines.add(name + ". " + PenaltyText.penalty(penalty));
-            announced.add(PenaltyJson.of(penalty));
-          });
-      if (reader.filter(each -> each.suspension(operator.id()).isSuspended()).isPresent()) {
+      Penalty penalty = reader.penalty(newest, operator.id());
+      if (penalty.failedAuditsBps() > 0) {
+        lines.add(name + ". " + PenaltyText.penalty(penalty));
+        announced.add(PenaltyJson.of(penalty));
+      }
+      if (reader.suspension(operator.id()).isSuspended()) {
         lines.add(
             name + " is suspended. Remove it from the cluster by a migration, or reinstate it.");
         suspended.add(operator.clusterAddress().toString());

@@ -8,12 +8,11 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.incentive.IncentiveOptions;
 import network.wcn.cli.incentive.IncentiveSession;
 import network.wcn.cli.incentive.Transactions;
-import network.wcn.domain.incentive.IncentiveError;
+import network.wcn.domain.incentive.IncentiveContract;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.open.Roster;
 import network.wcn.domain.open.Standing;
 import network.wcn.domain.open.Step;
-import network.wcn.port.incentive.IncentiveRefusedException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -39,6 +38,7 @@ public final class AdvanceCommand implements Runnable {
 
   private void advance(IncentiveSession session) {
     Roster roster = session.openNetwork().roster();
+    session.requireUpToDate(IncentiveContract.ADMISSION);
     Transactions transactions = new Transactions(session, change);
     List<String> effects = new ArrayList<>();
     for (Standing operator : roster.dueReviews()) {
@@ -49,11 +49,6 @@ public final class AdvanceCommand implements Runnable {
     if (effects.isEmpty()) {
       transactions.add(new OpenCall.Advance());
       Step step = roster.nextStep(session.openNetwork().holders(roster));
-      if (step instanceof Step.Wait(var reason)
-          && reason.error() == IncentiveError.MEMBER_LACKS_STAKE) {
-        // Refuse here, because a contract before version 5 would admit the candidate.
-        throw new IncentiveRefusedException(reason);
-      }
       effects.add(RosterText.step(step));
       note = "";
       if (step instanceof Step.Start(var joining, var leaving)) {

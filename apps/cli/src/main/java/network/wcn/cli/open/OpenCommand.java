@@ -209,7 +209,7 @@ public final class OpenCommand implements Runnable {
           "Warning: verified namespaces are off, and in all others any operator can forge and delete records.");
     }
     Epoch next = Epoch.at(now).plus(1);
-    if (session.performance().penalties().filter(each -> each.rules(next).isOn()).isEmpty()) {
+    if (!session.performance().penalties().rules(next).isOn()) {
       lines.add(
           "Warning: penalties are off, so a newcomer that fails every audit is paid, and"
               + " counts as holding its data.");

@@ -10,7 +10,6 @@ import static network.wcn.cli.incentive.CommandChain.shown;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,6 +23,7 @@ import network.wcn.adapter.evm.provider.Receipt;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
+import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.OpenCall;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Tokens;
@@ -116,6 +116,7 @@ class GovernanceCommandsIT {
           .contains("incentives upgrade");
       assertThat(chain.refused(ADMIN, "admin incentives oracle-quorum 2"))
           .contains("incentives upgrade");
+      assertThat(chain.refused(0, STATUS)).contains("run wcn admin incentives upgrade");
       assertThat(chain.refused(BOB, "admin incentives upgrade")).contains("lacks the role admin");
       List<Object> before = state(network);
 
@@ -148,9 +149,11 @@ class GovernanceCommandsIT {
   }
 
   @Test
-  void anOpenNetworkOfVersion3WorksOnAndIsUpgradedByOneProposal() throws IOException {
+  void anOpenNetworkOfVersion3IsUpgradedByOneProposal() throws IOException {
     try (var network = new RewardNetwork(chain, deployRelease(RELEASE_0_4_0), keys)) {
       openAndUse(network, RELEASE_0_4_0);
+      assertThat(chain.refused(ALICE, "operator advance"))
+          .contains("wcn governance propose upgrade");
 
       upgradeByVote(network);
     }
@@ -260,7 +263,8 @@ class GovernanceCommandsIT {
     JsonNode calls =
         chain.done(BOB, "admin incentives upgrade --code-only --json").json().path("calls");
 
-    assertThat(chain.done(0, STATUS + " --json").json().path("outdated")).hasSize(5);
+    assertThat(calls).hasSize(5);
+    assertThat(chain.refused(0, STATUS)).contains("incentives upgrade");
     try (EvmConnection admin = chain.connect(ADMIN)) {
       for (JsonNode call : calls) {
         Receipt _ =
@@ -281,7 +285,7 @@ class GovernanceCommandsIT {
     chain.done(ADMIN, "admin incentives fund --staking --tokens 70");
     network.report(FIRST);
     chain.moveTo(FIRST.finalAt());
-    chain.done(ALICE, "operator claim");
+    network.sendAs(ALICE, new IncentiveCall.ClaimMany(List.of(FIRST)));
     chain.done(ADMIN, "admin incentives fund --staking --tokens 30");
     chain.moveTo(FIRST.plus(2).end());
     network.report(FIRST.plus(1), 1);
@@ -291,12 +295,14 @@ class GovernanceCommandsIT {
   }
 
   private List<Object> state(RewardNetwork network) {
-    ObjectNode status = (ObjectNode) chain.done(0, STATUS + " --json").json();
-    ObjectNode rewards = (ObjectNode) chain.done(ALICE, "operator rewards --json").json();
     PerformanceReader performance = network.contracts.performance().orElseThrow();
     return List.of(
-        status.without("outdated"),
-        rewards.without("time"),
+        performance.claims(address(ALICE), FIRST, FIRST.plus(3)),
+        performance.parameters(FIRST.plus(4)),
+        performance.recipient(address(ALICE)),
+        network.contracts.staking().totalWeight(),
+        network.contracts.staking().weeklyRewards(FIRST),
+        network.balance(BOB),
         performance.registry().operators(),
         performance.accepted(FIRST),
         roles(ADMIN),

@@ -121,7 +121,7 @@ final class RewardNetwork implements AutoCloseable {
 
   void report(Epoch epoch, int revision) {
     var report = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, 40_119, 96_000, 9_950)));
-    sendAsOracle(new IncentiveCall.SubmitReport(report, revision));
+    sendAs(ORACLE, new IncentiveCall.SubmitReport(report, revision));
   }
 
   /** Waits for an epoch's end, and reports the full score for all five founders. */
@@ -131,21 +131,22 @@ final class RewardNetwork implements AutoCloseable {
         IntStream.rangeClosed(1, 5)
             .mapToObj(id -> new EpochReport.Entry(id, Epoch.UNITS, 900, 10_000))
             .toList();
-    sendAsOracle(new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), 1));
+    sendAs(ORACLE, new IncentiveCall.SubmitReport(EpochReport.of(epoch, entries), 1));
   }
 
   /** Waits for an epoch's end, and reports full uptime with this share of failed audits. */
   void reportFailedAudits(Epoch epoch, int failedBps) {
     chain.moveTo(epoch.end());
     var uptime = EpochReport.of(epoch, List.of(new EpochReport.Entry(1, Epoch.UNITS, 900, 10_000)));
-    sendAsOracle(
+    sendAs(
+        ORACLE,
         new IncentiveCall.SubmitAuditedReport(
             new AuditedReport(uptime, List.of(failedBps)), 1, List.of()));
   }
 
-  private void sendAsOracle(IncentiveCall call) {
-    try (EvmConnection oracle = chain.connect(ORACLE)) {
-      CallReceipt _ = EvmIncentiveContracts.ofRewards(oracle, rewards).submit(call);
+  void sendAs(int account, IncentiveCall call) {
+    try (EvmConnection sender = chain.connect(account)) {
+      CallReceipt _ = EvmIncentiveContracts.ofRewards(sender, rewards).submit(call);
     }
   }
 

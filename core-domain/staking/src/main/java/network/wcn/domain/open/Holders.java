@@ -18,9 +18,6 @@ import network.wcn.domain.incentive.AdmissionRules;
  */
 public record Holders(
     Set<OperatorId> unproven, boolean awaitsReport, Map<OperatorId, Long> exitSince) {
-  /** The value for a contract of release 0.4.0, which stores none of this state. */
-  public static final Holders UNKNOWN = new Holders(Set.of(), /* awaitsReport= */ false, Map.of());
-
   /** The largest number of members that is a minority of every shard's replicas. */
   public static final int MINORITY = 2;
 

@@ -130,15 +130,4 @@ public record Roster(
   public Step nextStep(Holders holders) {
     return new StepRules(this, holders).next();
   }
-
-  /**
-   * Returns the step that would be due if all members were proven, and none had a period of grace.
-   *
-   * @deprecated use {@link #nextStep(Holders)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Step nextStep() {
-    return nextStep(Holders.UNKNOWN);
-  }
 }

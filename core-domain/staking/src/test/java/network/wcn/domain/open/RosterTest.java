@@ -46,7 +46,7 @@ class RosterTest {
   private Optional<OperatorId> maintenance = Optional.empty();
   private OracleQuorum quorum = OracleQuorum.ONE;
   private boolean isPaused;
-  private Holders holders = Holders.UNKNOWN;
+  private Holders holders = new Holders(Set.of(), /* awaitsReport= */ false, Map.of());
 
   /** They have the slots after the members. */
   private final List<Standing> listedCandidates = new ArrayList<>();

@@ -18,7 +18,6 @@ import network.wcn.domain.incentive.IncentiveRefusal;
 import network.wcn.domain.incentive.OperatorRegistry;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.Penalty;
-import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RegisteredOperator;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.RunningEpoch;
@@ -168,7 +167,7 @@ public record RewardSummary(
       BigInteger weightAtStart,
       boolean isNewcomer,
       Optional<EpochSamples> samples) {
-    Optional<PenaltyReader> penalties = chain.penalties();
+    PenaltyReader penalties = chain.penalties();
     return new RunningEpoch(
         epoch,
         operator,
@@ -177,16 +176,14 @@ public record RewardSummary(
         samples.map(
             epochSamples -> new OperatorUptime(epoch, operator.id(), List.of(epochSamples))),
         samples.map(epochSamples -> epochSamples.auditsOf(operator.id())).orElse(AuditTally.NONE),
-        penalties.map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF),
-        penalties.filter(reader -> reader.suspension(operator.id()).isSuspended()).isPresent(),
+        penalties.rules(epoch),
+        penalties.suspension(operator.id()).isSuspended(),
         isNewcomer);
   }
 
   private static List<Penalty> penalties(PerformanceReader chain, long id, Epoch running) {
-    return chain.penalties().stream()
-        .flatMap(reader ->
-            IntStream.rangeClosed(1, PENALTY_EPOCHS)
-                .mapToObj(weeks -> reader.penalty(running.plus(-weeks), id)))
+    return IntStream.rangeClosed(1, PENALTY_EPOCHS)
+        .mapToObj(weeks -> chain.penalties().penalty(running.plus(-weeks), id))
         .filter(penalty -> penalty.failedAuditsBps() > 0)
         .toList();
   }

@@ -94,8 +94,7 @@ public final class Reporter {
    * parameters.
    */
   public AuditedReport compute(Epoch epoch, List<EpochSamples> samplesPerOracle) {
-    PenaltyRules rules =
-        chain.penalties().map(reader -> reader.rules(epoch)).orElse(PenaltyRules.OFF);
+    PenaltyRules rules = chain.penalties().rules(epoch);
     return AuditedReport.of(
         epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch), rules);
   }
@@ -120,10 +119,7 @@ public final class Reporter {
 
   /** Returns the hash that the chain keeps of a report. */
   public Bytes hash(AuditedReport report) {
-    return chain
-        .penalties()
-        .map(reader -> reader.hash(report))
-        .orElseGet(() -> chain.hash(report.uptime()));
+    return chain.penalties().hash(report);
   }
 
   /**
@@ -257,15 +253,8 @@ public final class Reporter {
     store.saveEvidence(hash, samplesPerOracle);
     // Also store the samples under the accounts' hash: different samples can yield the same
     // report with different accounts, and would overwrite the file above.
-    chain
-        .penalties()
-        .ifPresent(reader -> store.saveEvidence(reader.accountsHash(audited), samplesPerOracle));
-    CallReceipt receipt =
-        contracts.submit(
-            chain
-                .penalties()
-                .map(reader -> withSignatures(reader, audited, revision))
-                .orElseGet(() -> new IncentiveCall.SubmitReport(report, revision)));
+    store.saveEvidence(chain.penalties().accountsHash(audited), samplesPerOracle);
+    CallReceipt receipt = contracts.submit(withSignatures(audited, revision));
     log.atInfo()
         .addKeyValue("epoch", epoch.number())
         .addKeyValue("revision", revision)
@@ -276,7 +265,8 @@ public final class Reporter {
   }
 
   /** Publishes this oracle's signature, and gets those of its peers, if the contract needs them. */
-  private IncentiveCall withSignatures(PenaltyReader reader, AuditedReport report, long revision) {
+  private IncentiveCall withSignatures(AuditedReport report, long revision) {
+    PenaltyReader reader = chain.penalties();
     if (reader.quorum().equals(OracleQuorum.ONE)) {
       return new IncentiveCall.SubmitAuditedReport(report, revision, List.of());
     }

@@ -48,14 +48,13 @@ final class Suspender {
             .filter(epoch -> checked.contains(epoch) || isFinal(epoch))
             .toList();
     if (!checked.containsAll(finals)) {
-      chain
-          .penalties()
-          .ifPresent(penalties -> finals.forEach(last -> suspendAfter(last, penalties)));
+      finals.forEach(this::suspendAfter);
       checked = finals;
     }
   }
 
-  private void suspendAfter(Epoch last, PenaltyReader penalties) {
+  private void suspendAfter(Epoch last) {
+    PenaltyReader penalties = chain.penalties();
     PenaltyRules rules = penalties.rules(last);
     if (rules.suspendAfter() == 0) {
       return;

@@ -15,14 +15,13 @@ import network.wcn.domain.incentive.OwnWord;
 /**
  * Prints an epoch's computed accounts, and compares their hash with the chain's.
  *
- * @param hash empty if the contracts are too old to store one
  * @param chainHash empty if the chain has no report with accounts
  */
 record AccountsOutput(
     Epoch epoch,
     List<OperatorAccount> accounts,
     Signers signers,
-    Optional<Bytes> hash,
+    Bytes hash,
     Optional<Bytes> chainHash,
     boolean isVoided) {
   private static final String ROW = "%8s | %9s  %13s  %13s | %15s  %15s  %12s  %5s  %8s";
@@ -32,7 +31,7 @@ record AccountsOutput(
 
   /** Prints the accounts, and returns the exit status. */
   int print(Output output) {
-    Optional<Boolean> matches = chainHash.map(_ -> chainHash.equals(hash));
+    Optional<Boolean> matches = chainHash.map(hash::equals);
     List<String> lines = new ArrayList<>();
     lines.add("Epoch " + epoch);
     lines.add(
@@ -51,7 +50,7 @@ record AccountsOutput(
             "rejected"));
     accounts.forEach(account -> lines.add(row(account)));
     lines.add(signers.line());
-    hash.ifPresent(own -> lines.add("Hash: " + hex(own)));
+    lines.add("Hash: " + hex(hash));
     lines.add(
         matches
             .map(isEqual ->
@@ -69,7 +68,7 @@ record AccountsOutput(
             .put("operators", accounts.stream().map(AccountsOutput::json).toList())
             .put("oracles", signers.oracleCount())
             .put("signers", signers.peerIds())
-            .put("hash", hash.map(AccountsOutput::hex))
+            .put("hash", hex(hash))
             .put("chain_hash", chainHash.map(AccountsOutput::hex))
             .put("matches", matches)
             .put("voided", isVoided));

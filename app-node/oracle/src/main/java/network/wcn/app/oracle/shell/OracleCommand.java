@@ -168,14 +168,13 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       PerformanceReader chain = contracts.performance().orElseThrow();
       Epoch epoch = source.epoch(output, contracts.now());
       Optional<Bytes> reportHash = chain.accepted(epoch).map(AcceptedReport::hash);
-      Optional<Bytes> chainHash =
-          chain.penalties().flatMap(reader -> reader.acceptedAccountsHash(epoch));
+      Optional<Bytes> chainHash = chain.penalties().acceptedAccountsHash(epoch);
       List<EpochSamples> samples =
           source.samples(
               epoch, chainHash.or(() -> reportHash), () -> existingStore(settings, contracts));
       AuditedReport report =
           reporter(settings, contracts, Reporter.Keys.NONE).compute(epoch, samples);
-      Optional<Bytes> hash = chain.penalties().map(reader -> reader.accountsHash(report));
+      Bytes hash = chain.penalties().accountsHash(report);
       boolean isVoided = reportHash.isPresent() && chain.isVoided(epoch);
       Signers signers = Signers.of(samples, reportHash.isPresent(), settings.rewards());
       return new AccountsOutput(epoch, report.accounts(), signers, hash, chainHash, isVoided)

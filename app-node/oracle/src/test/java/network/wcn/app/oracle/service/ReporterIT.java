@@ -353,7 +353,7 @@ class ReporterIT {
 
     new Suspender(contracts).suspendDue();
 
-    assertThat(chain.penalties().orElseThrow().suspension(1).isSuspended()).isTrue();
+    assertThat(chain.penalties().suspension(1).isSuspended()).isTrue();
   }
 
   @Test
@@ -365,7 +365,7 @@ class ReporterIT {
                 .submitEndedBy(FIRST.end()))
         .hasSize(1);
     Suspender suspender = new Suspender(contracts);
-    PenaltyReader penalties = chain.penalties().orElseThrow();
+    PenaltyReader penalties = chain.penalties();
 
     suspender.suspendDue();
     assertThat(penalties.suspension(1).isSuspended()).isFalse();

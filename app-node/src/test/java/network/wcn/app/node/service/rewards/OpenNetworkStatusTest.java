@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.math.BigInteger;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.rewards.OpenNetworkSummary;
@@ -64,7 +66,9 @@ class OpenNetworkStatusTest {
             BigInteger.valueOf(MINIMUM),
             OracleQuorum.ONE,
             false);
-    status.update(new OpenNetworkSummary(roster, Holders.UNKNOWN, List.of()));
+    status.update(
+        new OpenNetworkSummary(
+            roster, new Holders(Set.of(), /* awaitsReport= */ false, Map.of()), List.of()));
   }
 
   @Test
