@@ -8,6 +8,7 @@ import javax.inject.Singleton;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.service.request.AllowedPeers;
 import network.wcn.app.db.service.request.ReaderThreads;
+import network.wcn.app.db.service.request.UsageMeter;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.MetricsMethod;
 import network.wcn.domain.api.RpcMethod;

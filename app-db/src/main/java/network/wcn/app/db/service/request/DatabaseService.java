@@ -11,7 +11,6 @@ import javax.inject.Singleton;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.commit.StoreRefusals;
-import network.wcn.app.db.service.metrics.UsageMeter;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.domain.api.Api;

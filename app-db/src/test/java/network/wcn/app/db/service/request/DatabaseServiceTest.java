@@ -26,7 +26,6 @@ import network.wcn.app.db.service.Samples;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.gc.EngineGcTime;
-import network.wcn.app.db.service.metrics.UsageMeter;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.service.transfer.ShardDrops;

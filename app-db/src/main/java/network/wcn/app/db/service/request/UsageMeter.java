@@ -1,4 +1,4 @@
-package network.wcn.app.db.service.metrics;
+package network.wcn.app.db.service.request;
 
 import java.security.SecureRandom;
 import java.util.Optional;
