@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import network.wcn.port.storage.engine.FileTree;
@@ -95,14 +94,11 @@ class LayoutTest {
         "examples/folder-chain/src/main/java",
         "testing/tck/src/main/java/network/wcn/tck/example"
       })
-  void examplesUseOnlyPublicTypesAndNoTestCode(String folder) throws IOException {
-    Set<String> released =
-        Set.copyOf(find("(?m)^(?!tck\\.)(\\S+) ", Path.of("src/test/resources/released/java.txt")));
-
+  void examplesUseOnlyTheLibrariesAndNoTestCode(String folder) throws IOException {
     for (Path file : FileTree.filesOf(ROOT.resolve(folder))) {
       assertThat(find("import network\\.wcn\\.([a-z.]+\\w+)", file))
           .as("%s", file)
-          .allMatch(released::contains);
+          .allMatch(type -> type.matches("(client|domain|engine|port|wire)\\.(?!internal\\.).*"));
     }
   }
 }

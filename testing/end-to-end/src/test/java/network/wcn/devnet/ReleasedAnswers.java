@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the commands and calls the routes that releases have had, and fails when a status has
- * changed or a JSON member is gone. With {@code -Dwcn.release=true} it records today's answers.
+ * Runs the documented commands and calls the documented routes. It fails when a status has changed,
+ * or a JSON member is gone that the docs name or the reference's admin port has.
  *
  * @see "docs/reference/compatibility.md"
  */
@@ -25,38 +25,26 @@ final class ReleasedAnswers {
   private ReleasedAnswers() {}
 
   static void check(RecordedCalls calls, String name) throws IOException, InterruptedException {
-    List<String> answers = new ArrayList<>();
     List<String> broken = new ArrayList<>();
     for (String line : Files.readAllLines(RECORDS.resolve(name))) {
       ReleasedCall released = ReleasedCall.parse(line);
       ReleasedCall today = settledAnswer(calls, released);
-      answers.add(today.toString());
-      if (!released.isKeptBy(today) && (released.isRecorded() || !isRecording())) {
+      if (!released.isKeptBy(today)) {
         broken.add(difference(released, today));
       }
     }
     assertEquals("", String.join("\n", broken), "released, and changed");
-    if (isRecording()) {
-      Files.write(RECORDS.resolve(name), answers);
-    }
   }
 
   private static ReleasedCall settledAnswer(RecordedCalls calls, ReleasedCall released)
       throws IOException, InterruptedException {
     long deadline = System.nanoTime() + SETTLING_TIME.toNanos();
     ReleasedCall today = calls.make(released.call());
-    while (released.isRecorded()
-        && released.isRepeatable()
-        && !released.isKeptBy(today)
-        && System.nanoTime() < deadline) {
+    while (released.isRepeatable() && !released.isKeptBy(today) && System.nanoTime() < deadline) {
       LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       today = calls.make(released.call());
     }
     return today;
-  }
-
-  private static boolean isRecording() {
-    return Boolean.getBoolean("wcn.release");
   }
 
   private static String difference(ReleasedCall released, ReleasedCall today) {

@@ -17,19 +17,13 @@ import java.util.regex.Pattern;
  */
 record ReleasedCall(String call, int status, SortedSet<String> members) {
   private static final String ARROW = " => ";
-  private static final int NOT_RECORDED = -1;
 
   /** Other names are data, such as an address or a variable. */
   private static final Pattern MEMBER = Pattern.compile("[a-z]\\w*");
 
-  /** Members that are there only after recent traffic, or only on some days. */
-  private static final Pattern TRANSIENT = Pattern.compile(".*(_millis|(hours|outages)\\[]\\..*)");
-
-  /** Reads a line. A call without an answer is new, and matches nothing until it is recorded. */
   static ReleasedCall parse(String line) {
     String[] parts = line.split(ARROW, 2);
-    List<String> answer =
-        List.of((parts.length == 2 ? parts[1] : String.valueOf(NOT_RECORDED)).split(" ", -1));
+    List<String> answer = List.of(parts[1].split(" ", -1));
     return new ReleasedCall(
         parts[0],
         Integer.parseInt(answer.getFirst()),
@@ -55,15 +49,9 @@ record ReleasedCall(String call, int status, SortedSet<String> members) {
         .forEach(member -> {
           String name = MEMBER.matcher(member.getKey()).matches() ? member.getKey() : "*";
           String inner = path.isEmpty() ? name : path + "." + name;
-          if (!TRANSIENT.matcher(inner).matches()) {
-            members.add(inner);
-          }
+          members.add(inner);
           collect(member.getValue(), inner, members);
         });
-  }
-
-  boolean isRecorded() {
-    return status != NOT_RECORDED;
   }
 
   /** Returns whether a script that was written against this answer works with {@code today}. */

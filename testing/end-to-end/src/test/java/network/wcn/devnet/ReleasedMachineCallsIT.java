@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import network.wcn.app.base.http.HttpPage;
@@ -22,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Does what {@link ReleasedCallsIT} does for a private network: one process with gateway, relay and
- * scheduled backups. With {@code -Dwcn.release=true} it records the answers of new calls.
+ * scheduled backups.
  */
 @Extended
 @Timeout(300)
@@ -47,29 +45,21 @@ class ReleasedMachineCallsIT {
         machine.resolve("backup.env"),
         "NETWORK_BACKUP_TO=" + Files.createDirectory(directory.resolve("backups")));
 
-    List<String> answers = new ArrayList<>();
     try (ChildProcess server =
         ChildProcess.start(network.wcn.app.server.Main.class, "--dir=" + machine)) {
       var _ = server.awaitLine(Pattern.compile("only replica"));
       for (String line : Files.readAllLines(RECORD)) {
-        answers.add(check(ReleasedCall.parse(line)).toString());
+        check(ReleasedCall.parse(line));
       }
-    }
-    if (Boolean.getBoolean("wcn.release")) {
-      Files.write(RECORD, answers);
     }
   }
 
-  private ReleasedCall check(ReleasedCall released) {
-    if (!released.isRecorded() && Boolean.getBoolean("wcn.release")) {
-      return make(released.call());
-    }
+  private void check(ReleasedCall released) {
     if (released.isRepeatable()) {
       await().untilAsserted(() -> assertKept(released));
     } else {
       assertKept(released);
     }
-    return released;
   }
 
   private void assertKept(ReleasedCall released) {

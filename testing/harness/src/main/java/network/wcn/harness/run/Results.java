@@ -134,7 +134,7 @@ record Results(List<Result> all) {
     for (Result skipped : with(Outcome.SKIPPED)) {
       if (skipped.detail().contains("wcn.long")) {
         longTests++;
-      } else if (!skipped.detail().contains("wcn.release")) {
+      } else {
         lines.add("Skipped: " + skipped.test() + ": " + skipped.detail());
       }
     }
