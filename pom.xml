@@ -16,7 +16,6 @@
     <module>core-domain</module>
     <module>core-domain/staking</module>
     <module>core-domain/relay</module>
-    <module>core-domain/all</module>
     <module>ports</module>
     <module>testing/anvil</module>
     <module>wire-format</module>
@@ -42,7 +41,6 @@
     <module>apps/relay</module>
     <module>apps/server</module>
     <module>packaging/bom</module>
-    <module>packaging/client-apps</module>
     <module>testing/embedded</module>
     <module>testing/devnet</module>
     <module>testing/simulator</module>
@@ -175,11 +173,6 @@
         <version>${opentelemetry.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>network.wcn</groupId>
-        <artifactId>wcn-core-domain</artifactId>
-        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>network.wcn</groupId>

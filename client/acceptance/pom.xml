@@ -65,11 +65,6 @@
     </dependency>
     <dependency>
       <groupId>network.wcn</groupId>
-      <artifactId>wcn-core-domain</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>network.wcn</groupId>
       <artifactId>wcn-app-db</artifactId>
       <scope>test</scope>
     </dependency>
@@ -113,7 +108,6 @@
               <skipInstallation>${maven.test.skip}</skipInstallation>
               <extraArtifacts>
                 <artifact>network.wcn:wcn-bom:${project.version}:pom</artifact>
-                <artifact>network.wcn:wcn-core-domain:${project.version}</artifact>
                 <artifact>network.wcn:wcn-embedded:${project.version}</artifact>
                 <artifact>network.wcn:wcn-adapter-tck:${project.version}</artifact>
               </extraArtifacts>

@@ -45,11 +45,6 @@
       </dependency>
       <dependency>
         <groupId>network.wcn</groupId>
-        <artifactId>wcn-core-domain</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>network.wcn</groupId>
         <artifactId>wcn-core-store</artifactId>
         <version>${project.version}</version>
       </dependency>

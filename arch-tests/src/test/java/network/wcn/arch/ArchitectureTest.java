@@ -20,7 +20,6 @@ import network.wcn.client.ClientNode;
 import network.wcn.client.KeyPage;
 import network.wcn.client.NodeFailure;
 import network.wcn.client.OperationException;
-import network.wcn.client.OperationFailed;
 import network.wcn.client.RequestId;
 import network.wcn.client.RouteCounts;
 import org.junit.jupiter.api.Test;
@@ -37,8 +36,6 @@ class ArchitectureTest {
           .withImportOption(location -> !location.contains("/network/wcn/harness/"))
           // Made by JMH from its annotations.
           .withImportOption(location -> !location.contains("/jmh_generated/"))
-          // Part of the client: only its deprecated name lies in the domain.
-          .withImportOption(location -> !location.contains("/domain/identity/SecretKey.class"))
           .importPackages("network.wcn");
 
   /**
@@ -325,10 +322,8 @@ class ArchitectureTest {
    * Shows that the types exempted from the cycle check lead back to no other part of the client.
    */
   @Test
-  @SuppressWarnings("deprecation") // OperationFailed is the only subclass of OperationException.
   void theClientsSharedTypesDependOnNothingElseInTheClient() {
-    DescribedPredicate<JavaClass> sharedTypes =
-        belongToAnyOf(SHARED_CLIENT_TYPES).or(belongToAnyOf(OperationFailed.class));
+    DescribedPredicate<JavaClass> sharedTypes = belongToAnyOf(SHARED_CLIENT_TYPES);
     noClasses()
         .that(sharedTypes)
         .should()

@@ -103,15 +103,10 @@ public final class NodeProbe implements AutoCloseable {
       }
       return request.send(new ClusterReader(link), deadline);
     } catch (LinkException e) {
-      throw fault(e.kind(), String.valueOf(e.getMessage()), e);
+      throw new LinkException(e.kind(), String.valueOf(e.getMessage()), e);
     } catch (MalformedMessageException e) {
-      throw fault(LinkException.Kind.CODEC, "malformed response: " + e.getMessage(), e);
+      throw new LinkException(LinkException.Kind.CODEC, "malformed response: " + e.getMessage(), e);
     }
-  }
-
-  @SuppressWarnings("deprecation") // Programs may still catch the deprecated LinkFault.
-  private static LinkException fault(LinkException.Kind kind, String message, Throwable cause) {
-    return new network.wcn.port.rpc.LinkFault(kind, message, cause);
   }
 
   @Override

@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed write may still have taken effect, because responses can be lost. Retrying it is
  * safe, unless it is a {@linkplain RecordHandle compare-and-set}.
  */
-@SuppressWarnings("deprecation") // Programs may catch it by its former name.
-public abstract sealed class OperationException extends RuntimeException permits OperationFailed {
+public final class OperationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** Why the last attempt failed, for metrics and exit statuses. */
@@ -69,7 +68,7 @@ public abstract sealed class OperationException extends RuntimeException permits
   /** Null if no node has refused, and after deserialization. */
   private final transient @Nullable Refusal refusal;
 
-  OperationException(
+  private OperationException(
       Kind kind,
       String message,
       int attempts,
@@ -85,13 +84,13 @@ public abstract sealed class OperationException extends RuntimeException permits
   /** Creates an exception, for example to test how an application handles it. */
   public static OperationException of(
       Kind kind, String message, int attempts, List<NodeFailure> nodeFailures) {
-    return new OperationFailed(kind, message, attempts, nodeFailures, null);
+    return new OperationException(kind, message, attempts, nodeFailures, null);
   }
 
   /** Creates an exception for an operation whose last attempt was refused. */
   public static OperationException refused(
       Kind kind, String message, int attempts, Refusal refusal) {
-    return new OperationFailed(kind, message, attempts, List.of(), refusal);
+    return new OperationException(kind, message, attempts, List.of(), refusal);
   }
 
   /** Returns why the last attempt failed. */

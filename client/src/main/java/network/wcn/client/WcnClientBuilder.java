@@ -79,17 +79,6 @@ public final class WcnClientBuilder {
   }
 
   /**
-   * The client's identity.
-   *
-   * @deprecated use {@link #secretKey(SecretKey)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public WcnClientBuilder secretKey(network.wcn.domain.identity.SecretKey key) {
-    return secretKey(key.unwrap());
-  }
-
-  /**
    * Specifies the bootstrap nodes, each as {@code <peer ID>@<host>:<port>}. The client tries all
    * addresses of a host name, and follows DNS changes. {@link #connect} does not wait for a name
    * that cannot be resolved.

@@ -92,13 +92,11 @@ class TestsScriptTest {
                 """
                 root=$project
                 source "$project/packaging/checkout/tests"
-                projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench,!apps/base,apps/relay-gateway'
+                projects_of 'client,apps/cli,app-cli,!adapter-tck,bench,testing/bench'
                 """);
 
     assertEquals(
-        "client,apps/cli,:wcn-app-cli,!:wcn-adapter-tck,:wcn-bench,:wcn-end-to-end,testing/bench"
-            + ",!:wcn-app-base,libs/client-base,apps/gateway,apps/relay",
-        projects);
+        "client,apps/cli,:wcn-app-cli,!:wcn-adapter-tck,:wcn-bench,testing/bench", projects);
   }
 
   @Test

@@ -45,28 +45,6 @@ public final class QuicTransports {
     return library.open(QuicSettings.of(key).withMetrics(metrics, false));
   }
 
-  /**
-   * Returns QUIC with the identity of {@code key}.
-   *
-   * @deprecated use {@link #open(SecretKey)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static RpcTransport open(network.wcn.domain.identity.SecretKey key) {
-    return open(key.unwrap());
-  }
-
-  /**
-   * Opens a QUIC transport that records {@code metrics}.
-   *
-   * @deprecated use {@link #open(SecretKey, Metrics)}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static RpcTransport open(network.wcn.domain.identity.SecretKey key, Metrics metrics) {
-    return open(key.unwrap(), metrics);
-  }
-
   /** As a named module, kwik does not export the packages that the transport uses. */
   private static boolean canUseKwik() {
     try {

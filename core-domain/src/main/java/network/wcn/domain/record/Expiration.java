@@ -111,11 +111,4 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
   public String toString() {
     return Long.toUnsignedString(unixSeconds());
   }
-
-  /**
-   * The expiration of an absent record.
-   *
-   * @deprecated use {@code new Expiration(0)}
-   */
-  @Deprecated public static final Expiration NONE = new Expiration(0);
 }

@@ -27,17 +27,4 @@ public enum PayloadKind {
   public int code() {
     return code;
   }
-
-  /**
-   * Returns the kind with this {@link #code}.
-   *
-   * @deprecated use {@link #BY_CODE}
-   */
-  @Deprecated
-  public static PayloadKind ofCode(int code) {
-    if (code < 0 || code >= BY_CODE.size()) {
-      throw new IllegalArgumentException("a payload kind is 0, 1 or 2, got " + code);
-    }
-    return BY_CODE.get(code);
-  }
 }

@@ -42,20 +42,6 @@ public record Retention(long maxTtlSeconds) {
    */
   public static final long OLD_VALUE_AGE_SECONDS = TOMBSTONE_TTL_SECONDS - 3_600;
 
-  /**
-   * The former name of {@link #TOMBSTONE_TTL_SECONDS}.
-   *
-   * @deprecated use {@link #TOMBSTONE_TTL_SECONDS}
-   */
-  @Deprecated public static final long MEMORY_SECONDS = TOMBSTONE_TTL_SECONDS;
-
-  /**
-   * The former name of {@link #OLD_VALUE_AGE_SECONDS}.
-   *
-   * @deprecated use {@link #OLD_VALUE_AGE_SECONDS}
-   */
-  @Deprecated public static final long COPIED_SECONDS = OLD_VALUE_AGE_SECONDS;
-
   /** How long an expired value keeps its payload. */
   public static final long PAYLOAD_GRACE_SECONDS = 3_600;
 
@@ -96,16 +82,6 @@ public record Retention(long maxTtlSeconds) {
       throw new IllegalArgumentException(
           "the maximum TTL must be at least 1 second, got " + maxTtlSeconds);
     }
-  }
-
-  /**
-   * Returns {@link #maxTtlSeconds} by its former name.
-   *
-   * @deprecated use {@link #maxTtlSeconds}
-   */
-  @Deprecated
-  public long longestLifetimeSeconds() {
-    return maxTtlSeconds;
   }
 
   /**

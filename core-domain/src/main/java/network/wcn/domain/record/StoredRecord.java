@@ -69,11 +69,4 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
         };
     return new StoredRecord(header.mergedWith(other.header, kept.header), kept.payload);
   }
-
-  /**
-   * The tombstone TTL, in seconds after the delete's version.
-   *
-   * @deprecated use {@link Retention#TOMBSTONE_TTL_SECONDS}
-   */
-  @Deprecated public static final long TOMBSTONE_LIFETIME_SECONDS = Retention.MEMORY_SECONDS;
 }

@@ -141,10 +141,4 @@ final class RetentionTest {
     assertEquals(1, new Retention(1).maxTtlSeconds());
     assertThrows(IllegalArgumentException.class, () -> new Retention(0));
   }
-
-  @Test
-  @SuppressWarnings("deprecation")
-  void theLongestLifetimeIsToldUnderItsFormerName() {
-    assertEquals(60, new Retention(60).longestLifetimeSeconds());
-  }
 }

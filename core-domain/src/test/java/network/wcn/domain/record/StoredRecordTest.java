@@ -189,15 +189,6 @@ class StoredRecordTest {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void eachKindIsFoundByItsCode() {
-    for (PayloadKind kind : PayloadKind.values()) {
-      assertEquals(kind, PayloadKind.ofCode(kind.code()));
-    }
-    assertThrows(IllegalArgumentException.class, () -> PayloadKind.ofCode(3));
-  }
-
-  @Test
   void timesPrintUnsigned() {
     assertEquals("18446744073709551615", new Expiration(-1).toString());
     assertEquals("18446744073709551615", new RecordVersion(-1).toString());

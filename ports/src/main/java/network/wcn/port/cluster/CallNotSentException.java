@@ -1,8 +1,7 @@
 package network.wcn.port.cluster;
 
 /** Thrown when a transaction failed before it was sent, so it can never take effect. */
-@SuppressWarnings("deprecation") // The permitted subclass CallNotMade is deprecated.
-public sealed class CallNotSentException extends ChainException permits CallNotMade {
+public final class CallNotSentException extends ChainException {
   private static final long serialVersionUID = 1L;
 
   public CallNotSentException(String message, Throwable cause) {

@@ -3,8 +3,7 @@ package network.wcn.port.cluster;
 import network.wcn.domain.membership.ContractRefusal;
 
 /** Thrown when a rule of the smart contract refuses a transaction; nothing changed. */
-@SuppressWarnings("deprecation") // The permitted subclass ContractRefused is deprecated.
-public sealed class ContractRefusedException extends RuntimeException permits ContractRefused {
+public final class ContractRefusedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final transient ContractRefusal refusal;

@@ -24,24 +24,6 @@ public sealed interface Admission {
     public Accepted(PeerClass peerClass) {
       this(peerClass, Optional.empty());
     }
-
-    /**
-     * Accepts a peer as a listed client.
-     *
-     * @deprecated name the class of the peer
-     */
-    @Deprecated public static final Accepted INSTANCE = new Accepted(PeerClass.CLIENT);
-
-    /**
-     * Accepts a peer as a listed client.
-     *
-     * @deprecated name the class of the peer
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public Accepted() {
-      this(PeerClass.CLIENT);
-    }
   }
 
   /** The peer is rejected. {@code reason} is an API-specific code, 0 to 255. */

@@ -6,8 +6,7 @@ package network.wcn.port.rpc;
  *
  * <p>Carries no stack trace: while a peer is down there is one for each call to it.
  */
-@SuppressWarnings("deprecation") // The permitted subclass LinkFault is deprecated.
-public sealed class LinkException extends RuntimeException permits LinkFault {
+public final class LinkException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** What failed; {@link #metricName()} is its value in metrics. */

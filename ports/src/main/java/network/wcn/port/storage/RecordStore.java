@@ -107,26 +107,4 @@ public interface RecordStore extends RecordReader, AutoCloseable {
   /** Ends background work and closes files; a second call does nothing. */
   @Override
   void close();
-
-  /**
-   * Returns {@link #metrics} in their former form.
-   *
-   * @deprecated use {@link #metrics}
-   */
-  @Deprecated
-  default List<StoreFigure> figures() {
-    return metrics().stream()
-        .map(metric -> new StoreFigure(metric.name(), metric.labels(), metric.value()))
-        .toList();
-  }
-
-  /**
-   * Returns a reader that never waits; it has nothing in memory.
-   *
-   * @deprecated use {@link #cached}
-   */
-  @Deprecated
-  default RecordReader inMemory() {
-    return NotInMemory.READER;
-  }
 }

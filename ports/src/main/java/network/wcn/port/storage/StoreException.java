@@ -1,8 +1,7 @@
 package network.wcn.port.storage;
 
 /** Thrown when a storage engine fails, with the kind of failure. */
-@SuppressWarnings("deprecation") // The permitted subclass StoreFault is deprecated.
-public sealed class StoreException extends RuntimeException permits StoreFault {
+public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** The end of every message about corruption. */

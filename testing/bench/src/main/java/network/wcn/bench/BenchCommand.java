@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.TopLevelCommand;
-import network.wcn.bench.deprecated.BackupBenchCommand;
-import network.wcn.bench.deprecated.StorageBenchCommand;
 import network.wcn.bench.load.Callers;
 import network.wcn.bench.load.LoadClient;
 import network.wcn.bench.load.ServerLinks;
@@ -17,7 +15,6 @@ import network.wcn.cli.file.NetworkFile;
 import network.wcn.client.ClientConfig;
 import network.wcn.devnet.Devnet;
 import network.wcn.devnet.DevnetFile;
-import network.wcn.devnet.FaultInjector;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.port.rpc.LinkException;
@@ -39,9 +36,7 @@ import picocli.CommandLine.Option;
       CompareCommand.class,
       RegionsBenchCommand.class,
       ScaleCommand.class,
-      CapacityCommand.class,
-      StorageBenchCommand.class,
-      BackupBenchCommand.class
+      CapacityCommand.class
     },
     footer = {"", "Exit status: 0 success, 1 failed or a wrong answer, 2 usage error."})
 public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
@@ -78,12 +73,8 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
   @Override
   public Integer call() throws InterruptedException {
     List<Path> files = configs.isEmpty() ? List.of(NetworkFile.defaultPath()) : configs;
-    load.applyDeprecated();
     if (usesLibrary || isDirect || !kinds.isEmpty()) {
       load.warnUnused("--timeout", "with the Java client library");
-    }
-    if (load.hasFaults() && files.size() > 1) {
-      throw load.wrongUsage("--faults goes with one --config only");
     }
     List<LoadTarget> targets = new ArrayList<>();
     try {
@@ -95,19 +86,9 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
           targets.add(prepareTarget(file, kind));
         }
       }
-      return load.hasFaults()
-          ? measureWithFaults(targets, files.getFirst())
-          : load.measure(targets);
+      return load.measure(targets);
     } finally {
       targets.forEach(target -> target.links().close());
-    }
-  }
-
-  private int measureWithFaults(List<LoadTarget> targets, Path file) throws InterruptedException {
-    load.note("Warning: --faults is deprecated; FaultsUnderLoadIT does the same in its own devnet");
-    Devnet devnet = new Devnet(directoryOf(file));
-    try (FaultInjector _ = FaultInjector.start(devnet, load.settings(true).seed(), load::note)) {
-      return load.measure(targets);
     }
   }
 
@@ -140,9 +121,6 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
    * their CPU time is not measured.
    */
   private LoadTarget prepareTarget(Path file, ClientConfig config) throws InterruptedException {
-    if (load.hasFaults()) {
-      throw load.wrongUsage("--faults needs a devnet");
-    }
     Namespace namespace =
         config
             .namespaceKey()
@@ -162,9 +140,6 @@ public final class BenchCommand implements Callable<Integer>, TopLevelCommand {
    */
   private LoadTarget prepareTarget(Path file, NamespaceKind kind) throws InterruptedException {
     boolean isDevnet = NetworkFile.read(file).clientConfig().isEmpty();
-    if (load.hasFaults() && !isDevnet) {
-      throw load.wrongUsage("--faults needs a devnet");
-    }
     Callers callers = load.callers(Namespace.SHARED, true);
     LoadClient client = (isDirect ? Route.DIRECT : Route.COORDINATOR).connect(file, kind);
     load.fill(callers, client);

@@ -19,9 +19,7 @@ import network.wcn.bench.load.OperationKind;
 import network.wcn.domain.identity.Namespace;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.TypeConversionException;
 
 /**
@@ -111,8 +109,6 @@ public final class LoadOptions extends Output {
   @Option(names = "--seed", description = "Random seed (default: the time).")
   private @Nullable Long seed;
 
-  @Mixin private DeprecatedLoadOptions deprecated = new DeprecatedLoadOptions();
-
   /** Reads the name of an operation, with a dash or an underscore. */
   static final class OperationName implements ITypeConverter<OperationKind> {
     @Override
@@ -124,33 +120,6 @@ public final class LoadOptions extends Output {
               new TypeConversionException(
                   "expected one of " + List.of(OperationKind.values()) + ", got " + name));
     }
-  }
-
-  /** Translates deprecated options to their replacements, and prints a warning for each. */
-  void applyDeprecated() {
-    ParseResult given = command().commandLine().getParseResult();
-    deprecated.concurrency.ifPresent(count -> {
-      if (given.hasMatchedOption("--callers")) {
-        throw wrongUsage("--concurrency is the former name of --callers; give one of them");
-      }
-      note("Warning: --concurrency is deprecated; use --callers, and --keys for each caller");
-      callers = List.of(count);
-      if (given.hasMatchedOption("--keys")) {
-        records = Math.ceilDiv(records, Math.max(1, count));
-      }
-    });
-    deprecated.mapShare.ifPresent(percent -> {
-      note("Warning: --map-share is deprecated; use --maps");
-      warnUnused("--maps", "as a number of maps: each caller has one");
-      maps = percent;
-    });
-    warnUnused("--fill", "any more: all records are stored first");
-    warnUnused("--no-raw", "any more: the transport alone is not measured");
-  }
-
-  /** Returns whether servers should be killed during the benchmark. */
-  boolean hasFaults() {
-    return deprecated.hasFaults;
   }
 
   List<Integer> callerCounts() {

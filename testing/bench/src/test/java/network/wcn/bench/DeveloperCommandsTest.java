@@ -32,7 +32,7 @@ class DeveloperCommandsTest {
   }
 
   @Test
-  void theLedgerOfAnEarlierReleaseMeansRaftWhichHasNoRewards() {
+  void raftHasNoRewards() {
     String net = directory.resolve("net").toString();
     assertWrong(
         "needs contracts on an EVM chain",
@@ -40,7 +40,7 @@ class DeveloperCommandsTest {
         "--dir",
         net,
         "--chain",
-        "ledger",
+        "raft",
         "--incentives");
     assertWrong("anvil or raft", "devnet", "--dir", net, "--chain", "other");
   }
@@ -71,12 +71,12 @@ class DeveloperCommandsTest {
 
   @Test
   void refillingANodeOfADevnetIsWrongUsage() {
-    assertWrong("3/db", "devnet", "resync", "--dir", directory.toString(), "3/node-1");
+    assertWrong("3/db", "devnet", "refill", "--dir", directory.toString(), "3/node-1");
   }
 
   @Test
   void aNodesVerbReadsTheVariablesOfANode() {
-    CommandRun run = CommandRun.of(Main::commandLine, "", "node", "resync", "--json");
+    CommandRun run = CommandRun.of(Main::commandLine, "", "node", "refill", "--json");
     assertEquals(78, run.status());
     assertEquals("WrongSettings", run.json().get("kind").asText());
     assertTrue(run.json().get("error").asText().contains("DATABASE_PEER_ID"), run::out);

@@ -9,11 +9,11 @@ enum ChainKind {
   /** A Raft group of voters. */
   RAFT;
 
-  /** Reads a name in any letter case; {@code ledger} is an earlier name of {@code raft}. */
+  /** Reads a name in any letter case. */
   static ChainKind parse(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "anvil" -> ANVIL;
-      case "raft", "ledger" -> RAFT;
+      case "raft" -> RAFT;
       default -> throw new IllegalArgumentException("--chain must be anvil or raft, got " + text);
     };
   }

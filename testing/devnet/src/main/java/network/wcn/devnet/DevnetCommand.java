@@ -376,7 +376,6 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
 
   @Command(
       name = "refill",
-      aliases = "resync",
       description = {
         "Rebuilds an operator's database from the other replicas, by running wcn node"
             + " refill as its first node.",

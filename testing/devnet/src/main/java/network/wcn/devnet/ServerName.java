@@ -56,13 +56,13 @@ public record ServerName(Role role, int operator, int index) {
   }
 
   /**
-   * Parses a name. {@code ledger} is an earlier build's name for the chain.
+   * Parses a name.
    *
    * @throws IllegalArgumentException if it is not a valid name
    */
   public static ServerName parse(String text) {
     return switch (text) {
-      case "chain", "ledger" -> CHAIN;
+      case "chain" -> CHAIN;
       case "oracle" -> ORACLE;
       case "gateway" -> GATEWAY;
       case "wan" -> WAN;

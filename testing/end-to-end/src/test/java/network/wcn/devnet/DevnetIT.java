@@ -125,7 +125,7 @@ class DevnetIT {
           .until(() -> !isMissingSomething(database));
 
       assertEquals(acknowledged.size() + FIELDS, liveRecords(data));
-      network.devnet("resync", "--json", "3/db");
+      network.devnet("refill", "--json", "3/db");
     }
   }
 

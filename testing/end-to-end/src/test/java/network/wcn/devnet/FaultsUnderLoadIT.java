@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.app.base.command.ExitStatus;
+import network.wcn.harness.Seeds;
 import network.wcn.tck.process.CommandRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,11 +43,14 @@ class FaultsUnderLoadIT {
 
   @Test
   void everyAnswerIsRightWhileServersDie() {
-    List<String> load = new ArrayList<>(List.of("bench", "--verify", "--faults"));
+    List<String> load = new ArrayList<>(List.of("bench", "--verify"));
     load.addAll(
         List.of(System.getProperty("wcn.bench", "--callers 2 --duration 60").split(" ", -1)));
-    CommandRun run = network.tried(load.toArray(String[]::new));
-    System.out.println(run.told());
-    assertEquals(ExitStatus.DONE, run.status(), run::told);
+    try (FaultInjector _ =
+        FaultInjector.start(new Devnet(directory), Seeds.first(1), System.out::println)) {
+      CommandRun run = network.tried(load.toArray(String[]::new));
+      System.out.println(run.told());
+      assertEquals(ExitStatus.DONE, run.status(), run::told);
+    }
   }
 }

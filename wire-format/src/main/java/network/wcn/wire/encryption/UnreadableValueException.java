@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Thrown when a stored value cannot be decrypted with the client's secrets; a retry cannot help. It
  * names the record, so that a program can delete or replace it.
  */
-@SuppressWarnings("deprecation") // Programs may catch it by its former name.
-public final class UnreadableValueException extends UnreadableValue {
+public final class UnreadableValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /** A name of up to this many printable ASCII characters is shown as text. */

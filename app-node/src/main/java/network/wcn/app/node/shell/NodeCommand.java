@@ -10,7 +10,6 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
-import network.wcn.app.base.command.VariableSource;
 import network.wcn.app.base.doctor.AwaitedReplicas;
 import network.wcn.app.base.doctor.Checkup;
 import network.wcn.app.base.doctor.MachineChecks;
@@ -38,7 +37,6 @@ import picocli.CommandLine.Mixin;
     name = "node",
     description = "Checks, configures and repairs a node.",
     subcommands = {RebuildCommand.class, FinalizeCommand.class, LockdownCommand.class},
-    modelTransformer = OracleAlias.class,
     footer = {
       "",
       "Settings come from the server's environment variables (SECRET_KEY, DATABASE_PEER_ID, ...).",
@@ -46,7 +44,7 @@ import picocli.CommandLine.Mixin;
       "",
       "Exit status: 0 success, 1 failure, 2 usage error, 78 invalid settings."
     })
-public final class NodeCommand extends CommandGroup implements TopLevelCommand, VariableSource {
+public final class NodeCommand extends CommandGroup implements TopLevelCommand {
   private static final int CORES = 4;
   private static final int MEMORY_GIGABYTES = 8;
 
@@ -144,8 +142,7 @@ public final class NodeCommand extends CommandGroup implements TopLevelCommand, 
     return checkup;
   }
 
-  @Override
-  public Map<String, String> variables() {
+  Map<String, String> variables() {
     return variables;
   }
 

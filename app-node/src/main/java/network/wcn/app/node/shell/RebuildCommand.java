@@ -18,7 +18,6 @@ import picocli.CommandLine.ParentCommand;
 /** {@code wcn node refill}: rebuilds the operator's database from the other operators. */
 @Command(
     name = "refill",
-    aliases = "resync",
     description = {
       "Rebuilds the operator's database from the other replicas.",
       "Shows how much data each operator sent. The operator's nodes do not have to be running.",

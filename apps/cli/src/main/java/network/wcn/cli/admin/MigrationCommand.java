@@ -38,7 +38,8 @@ final class MigrationCommand extends CommandGroup {
               paramLabel = "N",
               description = "Size to assume for a database whose size no node reports.")
           @Nullable Long databaseBytes) {
-    OptionalLong assumed = optional(databaseBytes);
+    OptionalLong assumed =
+        databaseBytes == null ? OptionalLong.empty() : OptionalLong.of(databaseBytes);
     contract.run(session -> {
       ServerStatus servers = ServerStatus.read(nodes);
       KeyspaceChange change = keyspace.change(contract, session, servers);
@@ -77,13 +78,7 @@ final class MigrationCommand extends CommandGroup {
               description =
                   "Show progress until the migration ends, like wcn operator migration status"
                       + " --watch. Exits with status 1 if it is aborted.")
-          boolean isAwaited,
-      @Option(names = "--database-bytes", hidden = true) @Nullable Long databaseBytes) {
-    if (databaseBytes != null) {
-      contract
-          .output()
-          .note("Warning: --database-bytes is deprecated here; give it to migration plan");
-    }
+          boolean isAwaited) {
     contract.run(session -> {
       ServerStatus servers = ServerStatus.read(nodes);
       KeyspaceChange change = keyspace.change(contract, session, servers);
@@ -115,7 +110,7 @@ final class MigrationCommand extends CommandGroup {
         OperatorReadiness.require(session, change.after().slots(), servers);
       }
       JsonObject preview =
-          new MigrationPreview(session, change, servers, optional(databaseBytes)).json();
+          new MigrationPreview(session, change, servers, OptionalLong.empty()).json();
       boolean isStarted =
           contract.change(
               session,
@@ -145,9 +140,5 @@ final class MigrationCommand extends CommandGroup {
           new JsonObject().put("id", idText),
           new ContractCall.AbortMigration(id));
     });
-  }
-
-  private static OptionalLong optional(@Nullable Long value) {
-    return value == null ? OptionalLong.empty() : OptionalLong.of(value);
   }
 }

@@ -215,7 +215,6 @@ public final class OperatorCommand extends ContractCommandGroup {
   static final class MigrationCommand extends CommandGroup {
     @Command(
         name = "status",
-        aliases = "explain",
         description =
             "Shows each operator's progress, the estimated time left, and which operators"
                 + " the migration is waiting for.")

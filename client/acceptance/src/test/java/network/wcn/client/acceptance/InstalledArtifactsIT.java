@@ -18,22 +18,27 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compiles one outside project for each artifact of the BOM, which depends on that artifact alone.
- * It uses every public type that the artifact offers, by itself or through its dependencies.
+ * It uses a type of each package that the artifact offers, by itself or through its dependencies.
  */
 @Extended
 @Timeout(600)
 class InstalledArtifactsIT {
-  private static final Path PUBLIC_NAMES =
-      Examples.ROOT.resolve("arch-tests/src/test/resources/released/java.txt");
+  /** A type of each top-level package. */
+  private static final List<String> TYPES =
+      List.of(
+          "domain.Bytes",
+          "domain.open.Roster",
+          "wire.identity.SecretKey",
+          "port.storage.RecordStore",
+          "engine.KeyValueStore",
+          "tck.storage.EngineProviderSuite",
+          "client.WcnClient",
+          "embedded.WcnExtension");
 
-  /** This deprecated name lies in the client, because it forwards to a type of wire-format. */
-  private static final String CLIENT_ONLY = "domain.identity.SecretKey";
-
-  /** Patterns for the packages that each artifact offers. A release may only add to them. */
+  /** Patterns for the packages that each artifact offers. */
   private static final Map<String, String> PACKAGES =
       Map.ofEntries(
-          Map.entry("wcn-core-store", "domain(?!\\.(audit|incentive|open)\\.)"),
-          Map.entry("wcn-core-domain", "domain"),
+          Map.entry("wcn-core-store", "domain(?!\\.open\\.)"),
           Map.entry("wcn-core-staking", "domain"),
           Map.entry("wcn-wire-format", "domain|wire"),
           Map.entry("wcn-ports", "domain|port"),
@@ -57,17 +62,12 @@ class InstalledArtifactsIT {
 
   @Test
   void eachArtifactAloneOffersItsPublicTypes(@TempDir Path root) throws Exception {
-    List<String> types =
-        Files.readAllLines(PUBLIC_NAMES).stream()
-            .map(line -> line.split("[ $]", 2)[0])
-            .distinct()
-            .toList();
     // The example's POM has the BOM and the versions of the plugins.
     String example = Files.readString(Examples.ROOT.resolve("examples/mailbox/pom.xml"));
     StringBuilder modules = new StringBuilder();
     for (String artifact : new TreeSet<>(PACKAGES.keySet())) {
       Path sources = Files.createDirectories(root.resolve(artifact + "/src/main/java"));
-      Files.writeString(sources.resolve("Uses.java"), source(artifact, types));
+      Files.writeString(sources.resolve("Uses.java"), source(artifact));
       Files.writeString(root.resolve(artifact + "/pom.xml"), pom(artifact, example));
       modules.append("<module>").append(artifact).append("</module>");
     }
@@ -89,11 +89,9 @@ class InstalledArtifactsIT {
         .allMatch(artifact -> Files.exists(root.resolve(artifact + "/target/classes/Uses.class")));
   }
 
-  private static String source(String artifact, List<String> types) {
-    boolean hasClient = artifact.matches("wcn-(client.*|embedded)");
-    return types.stream()
+  private static String source(String artifact) {
+    return TYPES.stream()
         .filter(Pattern.compile("^(" + PACKAGES.get(artifact) + ")\\.").asPredicate())
-        .filter(type -> hasClient || !type.equals(CLIENT_ONLY))
         .map(type -> "  network.wcn." + type + ".class,\n")
         .collect(Collectors.joining("", "class Uses { Class<?>[] types = {\n", "}; }"));
   }

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import network.wcn.app.node.service.LocalNetwork;
-import network.wcn.domain.Bytes;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Builds {@code examples/mailbox} outside the checkout against the installed jar, and runs it and a
- * program of the first release in JVMs that have nothing else of ours.
+ * Builds {@code examples/mailbox} outside the checkout against the installed jar, and runs it in
+ * JVMs that have nothing else of ours.
  */
 @ExtendWith(SharedNetwork.Resolver.class)
 @Timeout(300)
@@ -206,28 +205,5 @@ class InstalledClientIT {
         List.of(
             "Java 21", "intact: true", "locked: true", "locked twice: false", "verified: hello"),
         lines);
-  }
-
-  @Test
-  void aProgramOfTheFirstReleaseCompilesAndRuns() throws Exception {
-    List<String> lines =
-        java(
-            "netty",
-            CLASS_PATH_FLAG,
-            "-cp",
-            LIB + "/*",
-            RESOURCES.resolve("Old.java").toString(),
-            "write",
-            network.node(),
-            network.clientKey().secretText(),
-            network.namespace().toString());
-
-    String second =
-        "single\t%s\t\t%s\t".formatted(Bytes.utf8("key-5").toHex(), Bytes.utf8("second").toHex());
-    assertEquals(
-        "hcard\t" + Bytes.utf8("map").toHex() + "\t\t113", lines.getLast(), lines::toString);
-    assertEquals(113, lines.stream().filter(line -> line.startsWith("field\t")).count());
-    assertEquals(5, lines.stream().filter(line -> line.endsWith("\tabsent")).count());
-    assertTrue(lines.stream().anyMatch(line -> line.startsWith(second)));
   }
 }

@@ -91,17 +91,6 @@ public record Audit(
   }
 
   /**
-   * Returns whether the audit is no longer meaningful: its window has passed, or a migration has
-   * begun, which may move the record and reveals its key to others.
-   *
-   * @deprecated audits continue across migrations: use {@link #carriedInto}
-   */
-  @Deprecated
-  public boolean isVoid(long latestMigrationId, long nowUnixSeconds) {
-    return latestMigrationId != migrationId || nowUnixSeconds > dueAt + WINDOW_SECONDS;
-  }
-
-  /**
    * Returns the audit updated for {@code view}, or empty if its window has passed or the operator
    * may have dropped the shard. A migration reveals every record, so the shard's next replicas are
    * added to {@code otherReplicas} unless the record is signed.

@@ -88,17 +88,6 @@ public record Roster(
     return isOverdue && !hasPassed(operator) ? Exit.PROBATION : Exit.NONE;
   }
 
-  /**
-   * An alias of {@link #dueExit}.
-   *
-   * @deprecated use {@link #dueExit}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public Exit ground(Standing operator) {
-    return dueExit(operator);
-  }
-
   /** Returns the operators whose recorded exit reason is out of date. */
   public List<Standing> dueReviews() {
     return everyone().stream().filter(each -> !isPaused && isReviewDue(each)).toList();

@@ -37,7 +37,6 @@ import org.junit.jupiter.api.Test;
  * Audits of one operator by seeded histories, on the rules by which databases merge, forget and
  * answer.
  */
-@SuppressWarnings("deprecation") // Its histories have no view, and no migration.
 class AuditHistoriesTest {
   private static final long FIRST_SEED = Seeds.first(1);
   private static final int HISTORIES = 200;
@@ -139,7 +138,7 @@ class AuditHistoriesTest {
       }
       Database answering =
           hasLiar && isLiar(reader) ? new Database(random.nextBoolean()) : database;
-      if (audit.isVoid(0, now)) {
+      if (outageSeconds > 3_600) { // The audit's window has passed.
         return AuditTally.NONE;
       }
       return audit
@@ -251,15 +250,5 @@ class AuditHistoriesTest {
             new Audit(write, START, 0, OptionalInt.empty(), OTHER_REPLICAS)
                 .check(database.answer(START), Set.of(), START))
         .contains(new Audit.Failure(Audit.Fault.WRONG, Set.of()));
-  }
-
-  @Test
-  void aMigrationVoidsAnAudit() {
-    var write =
-        new Operation.Set(KEY, Bytes.utf8("value"), Audit.expiration(START), new RecordVersion(1));
-    Audit audit = new Audit(write, START, 4, OptionalInt.empty(), Set.of());
-
-    assertThat(audit.isVoid(4, START)).isFalse();
-    assertThat(audit.isVoid(5, START)).isTrue();
   }
 }

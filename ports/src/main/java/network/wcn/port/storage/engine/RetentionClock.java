@@ -88,11 +88,4 @@ public final class RetentionClock {
       // For example a full disk. The next process starts from the time saved earlier.
     }
   }
-
-  /**
-   * A special time which means that nothing may be removed.
-   *
-   * @deprecated use {@link Retention#FORGET_NOTHING}
-   */
-  @Deprecated public static final long FORGET_NOTHING = Retention.FORGET_NOTHING;
 }

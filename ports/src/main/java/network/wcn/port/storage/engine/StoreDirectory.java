@@ -267,32 +267,4 @@ public record StoreDirectory(Path root, StoreFormat format, boolean isFresh, Pro
   public void close() {
     lock.close();
   }
-
-  /**
-   * Locks {@code directory}, which is created if it is missing.
-   *
-   * @deprecated use {@link #open}, which also unlocks it if the database cannot be opened
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public static StoreDirectory take(Path directory, StoreFormat format) {
-    return open(directory, format, taken -> taken);
-  }
-
-  /**
-   * Throws {@link StoreException} if the database in {@code directory} is open.
-   *
-   * @deprecated use {@link #lock(Path)}, which also keeps others from opening the database
-   *     afterwards
-   */
-  @Deprecated
-  public static void requireFree(Path directory) {
-    try {
-      if (Files.exists(directory.resolve(LOCK_FILE))) {
-        lock(directory.toRealPath()).close();
-      }
-    } catch (IOException e) {
-      throw failed("locking " + directory, e);
-    }
-  }
 }

@@ -234,7 +234,7 @@ public abstract class ClusterContractSuite {
   }
 
   @Test
-  public void everyMethodFailsAsChainFaultDuringAnOutage() {
+  public void everyMethodFailsWithAChainExceptionDuringAnOutage() {
     Deployment network = deployed(genesis(OPERATOR_COUNT));
     Deployment.Connection owner = network.connect(Optional.of(TestAccount.OWNER));
     owner.contract().version();

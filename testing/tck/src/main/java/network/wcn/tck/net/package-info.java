@@ -1,4 +1,4 @@
-/** A deprecated relay for TCP connections. */
+/** A relay for TCP connections. */
 @NullMarked
 package network.wcn.tck.net;
 

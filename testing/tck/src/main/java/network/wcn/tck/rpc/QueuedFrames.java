@@ -88,15 +88,4 @@ public final class QueuedFrames implements FrameStream {
   public void close() {
     isClosed = true;
   }
-
-  /**
-   * Returns what was not received yet.
-   *
-   * @deprecated use {@link #left}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public List<Bytes> leftFrames() {
-    return left();
-  }
 }

@@ -21,7 +21,6 @@ import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.StoreException;
-import network.wcn.port.storage.StoreFigure;
 import network.wcn.port.storage.StoreMetric;
 import network.wcn.port.storage.engine.OpenGate;
 import network.wcn.port.time.WallClock;
@@ -205,19 +204,5 @@ public class FakeRecordStore implements RecordStore {
   public synchronized void close() {
     closed = true;
     disk.release(this);
-  }
-
-  /**
-   * Sets what {@link #metrics} returns.
-   *
-   * @deprecated use {@link #setMetrics}
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
-  public void setFigures(List<StoreFigure> figures) {
-    setMetrics(
-        figures.stream()
-            .map(figure -> new StoreMetric(figure.name(), figure.labels(), figure.value()))
-            .toList());
   }
 }

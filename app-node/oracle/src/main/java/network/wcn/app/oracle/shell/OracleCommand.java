@@ -14,7 +14,6 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.command.SettingsOutput;
 import network.wcn.app.base.command.TopLevelCommand;
-import network.wcn.app.base.command.VariableSource;
 import network.wcn.app.base.environment.Environment;
 import network.wcn.app.base.environment.SettingType;
 import network.wcn.app.base.lifecycle.ServerProcess;
@@ -44,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 
 /** {@code wcn oracle}: runs an oracle, and computes, checks and sends reports by hand. */
 @Command(
@@ -52,18 +50,14 @@ import picocli.CommandLine.ParentCommand;
     description = "Measures and audits the operators, and reports to the chain what they earn.",
     footer = {"", "Settings come from environment variables; wcn oracle config lists them."})
 public class OracleCommand extends CommandGroup implements TopLevelCommand {
-  @ParentCommand private @Nullable Object parent;
 
   public static int execute(String... arguments) {
     return CommandShell.of(new OracleCommand()).setCommandName("wcn oracle").execute(arguments);
   }
 
-  /**
-   * Returns the environment variables for the settings. When run as {@code wcn node oracle}, these
-   * are the node command's.
-   */
+  /** Returns the environment variables for the settings. */
   protected Map<String, String> variables() {
-    return parent instanceof VariableSource source ? source.variables() : System.getenv();
+    return System.getenv();
   }
 
   @Command(
