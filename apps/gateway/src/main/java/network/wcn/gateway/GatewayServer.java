@@ -19,12 +19,9 @@ import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.connection.GatewayProtocol;
 import network.wcn.gateway.store.Store;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Assembles a gateway. Each command that blocks gets a virtual thread. */
 public final class GatewayServer {
-  private static final Logger log = LoggerFactory.getLogger(GatewayServer.class);
 
   private final GatewaySettings settings;
   private final ClientApp app;
@@ -63,11 +60,6 @@ public final class GatewayServer {
   }
 
   TcpListener listen() {
-    if (settings.store().separatesTypes()) {
-      log.info("GATEWAY_SEPARATE_TYPES=true: a string and a hash may share a name, as in 0.4.0");
-    } else {
-      log.info("GATEWAY_SEPARATE_TYPES=false: a key of the other type gets WRONGTYPE, as in Redis");
-    }
     ThreadFactory threads = Thread.ofVirtual().name("gateway-command").factory();
     return app.listen(
         "gateway",
@@ -75,7 +67,6 @@ public final class GatewayServer {
             accounts(),
             new Scripts(settings.scripts(), Math.max(1, settings.users().size()), app.metrics()),
             settings.limits(),
-            settings.hasLegacyErrorCodes(),
             task -> threads.newThread(task).start(),
             app.metrics()));
   }

@@ -17,6 +17,7 @@ import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.connection.ConnectionLimits;
+import network.wcn.gateway.migration.RemovedSettings;
 import network.wcn.gateway.store.Store;
 
 /**
@@ -29,8 +30,7 @@ public record GatewaySettings(
     List<User> users,
     Store.Options store,
     ConnectionLimits limits,
-    Scripts.Options scripts,
-    boolean hasLegacyErrorCodes) {
+    Scripts.Options scripts) {
   private static final ListenerSettings.Defaults PORT =
       new ListenerSettings.Defaults("GATEWAY", 6379, 10_000);
   private static final String PASSWORD = "GATEWAY_PASSWORD";
@@ -48,6 +48,7 @@ public record GatewaySettings(
 
   /** Reads the settings, and records any problems in {@code in}. */
   public static GatewaySettings read(Environment in) {
+    RemovedSettings.refuse(in);
     ClientAppSettings app = ClientAppSettings.read(in, PORT);
     List<User> users = users(in, app);
     Store.Options store =
@@ -68,11 +69,7 @@ public record GatewaySettings(
                 SettingType.FLAG,
                 "false",
                 "whether to run `RENAME`, and transactions on several keys, non-atomically"),
-            in.optional(
-                "GATEWAY_SEPARATE_TYPES",
-                SettingType.FLAG,
-                "false",
-                "lets a string and a hash share a name instead of answering `WRONGTYPE`"),
+            /* separatesTypes= */ false,
             in.optional(
                 "GATEWAY_LINEARIZABLE_STRINGS",
                 SettingType.FLAG,
@@ -83,12 +80,6 @@ public record GatewaySettings(
                 SettingType.FLAG,
                 "false",
                 "whether `READONLY` lets the nearest replica answer a connection's reads, which may then be stale"));
-    boolean hasLegacyErrorCodes =
-        in.optional(
-            "GATEWAY_LEGACY_ERROR_CODES",
-            SettingType.FLAG,
-            "false",
-            "lets refusals and unknown outcomes begin with `ERR`");
     int maxParallel =
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",
@@ -102,7 +93,7 @@ public record GatewaySettings(
                 "memory for buffering all requests and replies; a single one may use a quarter of it; by default 128 MiB, or less if the heap is small")
             .map(bytes -> new ConnectionLimits(maxParallel, bytes))
             .orElseGet(() -> ConnectionLimits.within(MemoryBudget.ofProcess(), maxParallel));
-    return new GatewaySettings(app, users, store, limits, scripts(in), hasLegacyErrorCodes);
+    return new GatewaySettings(app, users, store, limits, scripts(in));
   }
 
   private static Scripts.Options scripts(Environment in) {

@@ -1,6 +1,7 @@
 package network.wcn.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.client.Records;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.AfterEach;
@@ -155,39 +157,20 @@ class EarlierReleasesTest {
     assertThat(replies("EXISTS %ffwcnx")).isEqualTo(":0");
   }
 
-  @Test
-  void aStringAndAHashShareANameOnlyWithTheSetting() throws IOException {
-    List<String> requests =
-        List.of(
-            "SET user text",
-            "HLEN user",
-            "HSET user f 1",
-            "GET user",
-            "HSET cart f 1",
-            "STRLEN cart",
-            "SETNX cart 1");
-
-    try (TestGateway separate = new TestGateway(Map.of("GATEWAY_SEPARATE_TYPES", "true"));
-        RespClient old = separate.connect()) {
-      assertThat(old.pipeline(requests))
-          .containsExactly("+OK", ":0", ":1", "$text", ":1", ":0", ":1");
-    }
-    assertThat(client.pipeline(requests))
-        .filteredOn(reply -> reply.contains("WRONGTYPE"))
-        .hasSize(3);
+  @ParameterizedTest
+  @ValueSource(strings = {"GATEWAY_SEPARATE_TYPES", "GATEWAY_LEGACY_ERROR_CODES"})
+  void aRemovedSettingStopsTheStartAndNamesTheUpgradeStep(String setting) {
+    assertThatThrownBy(() -> new TestGateway(Map.of(setting, "true")).close())
+        .isInstanceOf(ConfigurationException.class)
+        .hasMessageContainingAll(setting, "your applications", "remove the setting");
   }
 
   @Test
-  void refusalsCanBeginWithErrAsIn050() throws IOException {
-    List<String> requests = List.of("LPUSH list a", "MULTI", "SET a 1", "SET b 1", "EXEC");
+  void aStringAndAHashWithOneNameStayUsableAndCanBeSplit() {
+    records.set("user", "text", DAY);
+    records.hset("user", "f", "1", DAY);
 
-    try (TestGateway legacy = new TestGateway(Map.of("GATEWAY_LEGACY_ERROR_CODES", "true"));
-        RespClient old = legacy.connect()) {
-      List<String> replies = old.pipeline(requests);
-
-      assertThat(replies.getFirst()).startsWith("-ERR LPUSH is not supported");
-      assertThat(replies.getLast()).startsWith("-EXECABORT").contains("because of: ERR ");
-    }
-    assertThat(client.pipeline(requests).getFirst()).startsWith("-NOPERM LPUSH");
+    assertThat(replies("APPEND user s; HSET user g 2; GETDEL user; TYPE user; HGETALL user"))
+        .isEqualTo(":5 :1 $texts +hash *[$f $1 $g $2]");
   }
 }

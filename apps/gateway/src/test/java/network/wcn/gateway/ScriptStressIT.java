@@ -109,7 +109,6 @@ class ScriptStressIT {
                     new Accounts.Open(new Store(app.records(), network::now, settings.store())),
                     new Scripts(/* isEnabled= */ true, scheduler, 1 << 20),
                     settings.limits(),
-                    /* hasLegacyErrorCodes= */ false,
                     Thread::startVirtualThread,
                     app.metrics()))
             .port();

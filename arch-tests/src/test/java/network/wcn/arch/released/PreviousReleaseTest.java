@@ -41,7 +41,8 @@ class PreviousReleaseTest {
   private static final String COMMIT = "b78a37510";
 
   /** What those docs show and this release has removed. The changelog gives the upgrade steps. */
-  private static final Set<String> DELIBERATE_BREAKS = Set.of();
+  private static final Set<String> DELIBERATE_BREAKS =
+      Set.of("GATEWAY_LEGACY_ERROR_CODES", "GATEWAY_SEPARATE_TYPES");
 
   @TempDir private static Path directory;
 

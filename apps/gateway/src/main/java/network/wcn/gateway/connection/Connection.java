@@ -50,7 +50,6 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private final Session session;
   private final BufferBudget.Share memory;
   private final ConnectionLimits limits;
-  private final boolean hasLegacyErrorCodes;
   private final CommandRunner workers;
   private final CommandMetrics metrics;
   private final ReplySender replySender;
@@ -70,7 +69,6 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       Session session,
       BufferBudget.Share memory,
       ConnectionLimits limits,
-      boolean hasLegacyErrorCodes,
       CommandRunner workers,
       CommandMetrics metrics,
       Runnable evict) {
@@ -79,7 +77,6 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     this.session = session;
     this.memory = memory;
     this.limits = limits;
-    this.hasLegacyErrorCodes = hasLegacyErrorCodes;
     this.workers = workers;
     this.metrics = metrics;
     this.replySender = new ReplySender(channel, memory, evict);
@@ -317,9 +314,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
     byte[] encode(Reply result) {
       metrics.record(command, result, System.nanoTime() - beganNanos);
-      byte[] encoded =
-          ReplyEncoder.encode(
-              hasLegacyErrorCodes ? LegacyErrorCodes.applyTo(command, result) : result, version);
+      byte[] encoded = ReplyEncoder.encode(result, version);
 
       memory.reserve(encoded.length + ReplySender.REPLY_OVERHEAD_BYTES);
       return encoded;

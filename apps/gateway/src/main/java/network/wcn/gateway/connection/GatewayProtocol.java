@@ -27,7 +27,6 @@ public final class GatewayProtocol implements TcpListener.Protocol {
   private final Accounts accounts;
   private final Scripts scripts;
   private final ConnectionLimits limits;
-  private final boolean hasLegacyErrorCodes;
   private final CommandRunner workers;
   private final BufferBudget budget;
   private final CommandMetrics commandMetrics;
@@ -40,13 +39,11 @@ public final class GatewayProtocol implements TcpListener.Protocol {
       Accounts accounts,
       Scripts scripts,
       ConnectionLimits limits,
-      boolean hasLegacyErrorCodes,
       Executor workers,
       Metrics metrics) {
     this.accounts = accounts;
     this.scripts = scripts;
     this.limits = limits;
-    this.hasLegacyErrorCodes = hasLegacyErrorCodes;
     this.workers = new CommandRunner(workers, MemoryBudget.ofProcess().runningRequestBytes());
     this.budget = new BufferBudget(limits.maxBufferBytes());
     this.commandMetrics = new CommandMetrics(metrics);
@@ -90,7 +87,6 @@ public final class GatewayProtocol implements TcpListener.Protocol {
                 session,
                 memory,
                 limits,
-                hasLegacyErrorCodes,
                 workers,
                 commandMetrics,
                 () -> evict(channel)));

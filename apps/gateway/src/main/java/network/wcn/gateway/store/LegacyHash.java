@@ -16,6 +16,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 
 /**
@@ -61,7 +62,7 @@ public final class LegacyHash implements Hash {
         store.separatesTypes() ? Optional::empty : call.getExp(string());
     call.run();
     if (string.get().isPresent() && !content.exists()) {
-      throw store.wrongType();
+      throw ErrorReplyException.wrongType();
     }
   }
 

@@ -29,8 +29,6 @@ import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One user's namespace, as commands see it. Thread-safe.
@@ -39,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * a derived store that works on an in-memory draft of one key, and never blocks.
  */
 public final class Store {
-  private static final Logger log = LoggerFactory.getLogger(Store.class);
   private static final int MAX_PARALLEL = 32;
 
   /** The memory overhead of each value in a reply. */
@@ -52,7 +49,8 @@ public final class Store {
    * @param shortensTtls whether a TTL above the network's maximum is capped instead of refused
    * @param allowsNonAtomic whether to run commands that are atomic in Redis but cannot be atomic
    *     here
-   * @param separatesTypes whether a string and a hash may share a name, without {@code WRONGTYPE}
+   * @param separatesTypes whether a string and a hash may be written under one name. A plain {@code
+   *     SET} can leave both, and an import has to restore them.
    * @param hasLinearizableStrings whether plain reads and writes of strings are atomic steps too
    * @param hasNearestReads whether {@code READONLY} lets the nearest replica answer reads
    */
@@ -100,8 +98,7 @@ public final class Store {
       UniqueClock stepClock,
       ScanCursors cursors,
       KeyCounts counts,
-      AtomicBoolean hadAtomicKeys,
-      AtomicBoolean hasLoggedWrongType) {}
+      AtomicBoolean hadAtomicKeys) {}
 
   private final Shared shared;
   private final Database database;
@@ -121,7 +118,6 @@ public final class Store {
             new UniqueClock(clock),
             new ScanCursors(),
             new KeyCounts(records, clock),
-            new AtomicBoolean(),
             new AtomicBoolean()),
         Database.FIRST,
         /* seed= */ 0,
@@ -368,7 +364,7 @@ public final class Store {
   public Cell checkedString(Bytes key) {
     Cell string = string(key);
     if (scope instanceof OneKey && string.isOfOtherType()) {
-      throw wrongType();
+      throw ErrorReplyException.wrongType();
     }
     return string instanceof StoredCell stored ? stored.typeChecked() : string;
   }
@@ -402,7 +398,7 @@ public final class Store {
       throw ErrorReplyException.wrongType();
     }
     if (!separatesTypes() && draft.single().exists() && !map.exists()) {
-      throw wrongType();
+      throw ErrorReplyException.wrongType();
     }
     return new DraftHash(map, defaultExpiration());
   }
@@ -437,18 +433,6 @@ public final class Store {
 
   boolean separatesTypes() {
     return shared.options.separatesTypes;
-  }
-
-  /**
-   * Returns the {@code WRONGTYPE} error. Once per user, also logs a hint about {@code
-   * GATEWAY_SEPARATE_TYPES}.
-   */
-  ErrorReplyException wrongType() {
-    if (!shared.hasLoggedWrongType.getAndSet(true)) {
-      log.warn(
-          "A command was refused because its key has the other type (WRONGTYPE). If a program uses one name for both a string and a hash, as 0.4.0 allowed, set GATEWAY_SEPARATE_TYPES=true");
-    }
-    return ErrorReplyException.wrongType();
   }
 
   public boolean isPast(Expiration expiration) {

@@ -42,7 +42,7 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
     return () -> {
       Optional<Value> value = string.get().map(Value::of);
       if (value.isEmpty() && isHash.get()) {
-        throw store.wrongType();
+        throw ErrorReplyException.wrongType();
       }
       return value;
     };
@@ -116,7 +116,7 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
       var _ =
           record.updateOptimistically((read, isMap) -> {
             if (isMap && refusesHash) {
-              throw store.wrongType();
+              throw ErrorReplyException.wrongType();
             }
             LegacyDraft draft =
                 new LegacyDraft(

@@ -58,7 +58,6 @@ class ConnectionTest {
             accounts,
             new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
             new ConnectionLimits(maxParallel, 1 << 20),
-            /* hasLegacyErrorCodes= */ false,
             started::add,
             Metrics.none())
         .addHandlers(channel, loop);

@@ -90,6 +90,13 @@ public final class Environment {
     problems.add(new Problem(label(name), found, expected));
   }
 
+  /** Records a problem if a setting that no longer exists is given, with the step to take. */
+  public void removed(String name, String upgradeStep) {
+    if (given.find(name).isPresent()) {
+      problem(name, "no longer exists; " + upgradeStep + ", and then remove the setting", "");
+    }
+  }
+
   /** Records that a variable may not have the intended effect. The server can still run. */
   public void warning(String name, String found) {
     warnings.add(label(name) + ": " + found);
