@@ -25,7 +25,7 @@ import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.handler.PurgeList;
 import network.wcn.gateway.resp.Reply;
-import network.wcn.gateway.store.LegacyHash;
+import network.wcn.gateway.store.PerRecordHash;
 import network.wcn.gateway.store.Store;
 import network.wcn.harness.Extended;
 import network.wcn.port.time.WallClock;
@@ -75,8 +75,8 @@ class HeaderTtlsIT {
               /* shortensTtls= */ false,
               /* allowsNonAtomic= */ false,
               /* separatesTypes= */ false);
-      LegacyHash cart =
-          new LegacyHash(
+      PerRecordHash cart =
+          new PerRecordHash(
               new Store(network.records, InstantSource.system(), options), Bytes.utf8("cart"));
       Function<Expiration, Reply> overtakenWrite =
           _ -> {

@@ -146,8 +146,8 @@ class ScriptFairnessTest {
 
   @Test
   void aScriptThatStartsOverWritesOnceInANetworkWithoutAtomicKeys() throws IOException {
-    try (TestGateway legacy = TestGateway.withoutAtomicKeys(Map.of());
-        RespClient user = legacy.connect()) {
+    try (TestGateway perRecord = TestGateway.withoutAtomicKeys(Map.of());
+        RespClient user = perRecord.connect()) {
       for (String call : List.of("'incr', KEYS[1]", "'hincrby', KEYS[1], 'f', 1")) {
         String script = RespClient.word("local n = redis.call(" + call + ") " + SLOW + "return n");
 

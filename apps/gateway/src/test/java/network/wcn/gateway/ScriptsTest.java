@@ -242,8 +242,8 @@ class ScriptsTest {
   void aScriptMayChooseItsKeyByChanceOrByTheTime(String suffix) throws IOException {
     List<String> requests =
         Collections.nCopies(3, eval("return redis.call('incr', 'n' .. " + suffix + ")", "0"));
-    try (TestGateway legacy = TestGateway.withoutAtomicKeys(Map.of());
-        RespClient user = legacy.connect()) {
+    try (TestGateway perRecord = TestGateway.withoutAtomicKeys(Map.of());
+        RespClient user = perRecord.connect()) {
       assertThat(client.pipeline(requests)).containsOnly(":1");
       assertThat(user.pipeline(requests)).containsOnly(":1");
     }

@@ -50,7 +50,7 @@ final class TestGateway implements AutoCloseable {
     return new TestGateway(NON_ATOMIC, TimeToLive.UNLIMITED);
   }
 
-  /** Returns a gateway of a network that has not finalized 0.7.0. */
+  /** Returns a gateway of a network in compatible mode. */
   static TestGateway withoutAtomicKeys(Map<String, String> more) {
     InMemoryNetwork network = new InMemoryNetwork(TimeToLive.UNLIMITED);
     network.setAtomicKeys(false);

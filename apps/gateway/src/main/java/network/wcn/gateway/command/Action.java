@@ -14,7 +14,7 @@ import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.scheduler.ScriptJob;
-import network.wcn.gateway.store.LegacyHashTtl;
+import network.wcn.gateway.store.PerRecordHashTtl;
 import network.wcn.gateway.store.Store;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -145,7 +145,7 @@ public sealed interface Action {
         if (writes) {
           keys.forEach(given::prepareWrite);
         }
-        return LegacyHashTtl.unlessRetired(() -> steps.apply(given), () -> steps.apply(given));
+        return PerRecordHashTtl.unlessRetired(() -> steps.apply(given), () -> steps.apply(given));
       } catch (ErrorReplyException e) {
         return e.reply();
       } catch (KeyTooLargeException e) {

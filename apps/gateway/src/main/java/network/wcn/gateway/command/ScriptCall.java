@@ -32,7 +32,7 @@ record ScriptCall(
     Reply reply =
         store.mode().coversWholeKeys()
             ? new AtomicScript(store, this).run()
-            : new LegacyScript(store, this).run();
+            : new PerRecordScript(store, this).run();
     memory.shrinkTo(Reply.heapBytes(reply));
     return reply;
   }

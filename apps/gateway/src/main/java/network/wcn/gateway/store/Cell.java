@@ -6,7 +6,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
 
 /** One string, or one field of a hash. A write with an expiration in the past deletes it. */
-public sealed interface Cell permits StoredCell, DraftCell, LegacyDraft {
+public sealed interface Cell permits StoredCell, DraftCell, PerRecordDraft {
   Optional<Value> get();
 
   default Optional<Bytes> bytes() {

@@ -62,7 +62,7 @@ public record Database(int index) {
     return RESERVED.concat(Bytes.of((byte) index));
   }
 
-  /** Returns the key of the {@link LegacyHashTtl} records of the hash at {@code stored}. */
+  /** Returns the key of the {@link PerRecordHashTtl} records of the hash at {@code stored}. */
   static Bytes ttlOfHash(Bytes stored) {
     return MapTtl.NOTE_PREFIX.concat(stored);
   }

@@ -9,7 +9,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.gateway.resp.Reply;
 
 /** A Redis hash, which is stored as a map of the network. */
-public sealed interface Hash extends HashContent permits DraftHash, LegacyHash {
+public sealed interface Hash extends HashContent permits DraftHash, PerRecordHash {
   Cell field(Bytes name);
 
   /** Fails with {@code WRONGTYPE} if the key has another type. */

@@ -8,7 +8,7 @@ import network.wcn.domain.record.Expiration;
  * A key of any {@link KeyType}. A plain {@code SET} can leave a key with both a string and a hash.
  * These methods then apply to the string, except that a deletion removes both.
  */
-public sealed interface Key permits DraftKey, LegacyKey {
+public sealed interface Key permits DraftKey, PerRecordKey {
   Optional<KeyType> type();
 
   /** Returns when it expires, or empty if it does not exist. */

@@ -15,7 +15,7 @@ import network.wcn.gateway.resp.Reply;
  * What the gateway does differently in networks with and without atomic keys. {@link Store#mode}
  * chooses the implementation. Methods block.
  */
-public sealed interface KeyMode permits AtomicMode, LegacyMode {
+public sealed interface KeyMode permits AtomicMode, PerRecordMode {
   /** Returns whether a script or transaction can use a whole key, and not only one record. */
   boolean coversWholeKeys();
 

@@ -28,7 +28,8 @@ final class ReservedKey {
     this.unchanged = key;
     this.escaped = Database.FIRST.stored(key);
     this.isAmbiguous = Database.isEncoded(key);
-    // Store the marker where the TTL note of a TTL note would be (see LegacyHashTtl). No such note
+    // Store the marker where the TTL note of a TTL note would be (see PerRecordHashTtl). No such
+    // note
     // exists, so the key is free, and listings skip it.
     this.marker = store.stringAt(Database.ttlOfHash(Database.ttlOfHash(escaped)));
   }

@@ -80,7 +80,7 @@ public final class Store {
   private record OneKey(KeyDraft draft, RandomGenerator random) implements Scope {}
 
   /** A compare-and-set of one string, in a network without atomic keys. */
-  private record OneString(LegacyDraft draft) implements Scope {}
+  private record OneString(PerRecordDraft draft) implements Scope {}
 
   /**
    * What all commands of a user share.
@@ -181,18 +181,19 @@ public final class Store {
   /**
    * Returns a non-blocking store over the draft of one string, for a network without atomic keys.
    */
-  public Store inLegacyStep(LegacyDraft string) {
+  public Store inRecordStep(PerRecordDraft string) {
     return new Store(shared, database, seed, reserve, new OneString(string));
   }
 
   /** Returns a non-blocking store for a transaction that uses no key. */
   public Store inStepWithoutKey() {
-    return inLegacyStep(
-        new LegacyDraft(Optional.empty(), Optional.empty(), /* isHash= */ false, nowUnixMillis()));
+    return inRecordStep(
+        new PerRecordDraft(
+            Optional.empty(), Optional.empty(), /* isHash= */ false, nowUnixMillis()));
   }
 
-  /** Returns the draft that was passed to {@link #inLegacyStep}, or empty for any other store. */
-  public Optional<LegacyDraft> legacyDraft() {
+  /** Returns the draft that was passed to {@link #inRecordStep}, or empty for any other store. */
+  public Optional<PerRecordDraft> recordDraft() {
     return scope instanceof OneString(var draft) ? Optional.of(draft) : Optional.empty();
   }
 
@@ -203,11 +204,11 @@ public final class Store {
   /** Returns the mode of this step, or else of the network, which changes when it is finalized. */
   public KeyMode mode() {
     if (isInStep()) {
-      return scope instanceof OneKey ? AtomicMode.INSTANCE : LegacyMode.INSTANCE;
+      return scope instanceof OneKey ? AtomicMode.INSTANCE : PerRecordMode.INSTANCE;
     }
     boolean hasAtomicKeys = records().hasAtomicKeys();
     shared.hadAtomicKeys.set(hasAtomicKeys);
-    return hasAtomicKeys ? AtomicMode.INSTANCE : LegacyMode.INSTANCE;
+    return hasAtomicKeys ? AtomicMode.INSTANCE : PerRecordMode.INSTANCE;
   }
 
   /** Returns whether the network is already known to have atomic keys. Never blocks. */
@@ -281,7 +282,7 @@ public final class Store {
     return switch (scope) {
       case Network _ -> 0;
       case OneKey(KeyDraft draft, _) -> draft.heapBytes();
-      case OneString(LegacyDraft draft) -> draft.bytes().map(Bytes::size).orElse(0);
+      case OneString(PerRecordDraft draft) -> draft.bytes().map(Bytes::size).orElse(0);
     };
   }
 
@@ -321,7 +322,7 @@ public final class Store {
     return switch (scope) {
       case Network _ -> shared.clock.millis();
       case OneKey(KeyDraft draft, _) -> draft.nowUnixMillis();
-      case OneString(LegacyDraft draft) -> draft.nowUnixMillis();
+      case OneString(PerRecordDraft draft) -> draft.nowUnixMillis();
     };
   }
 
@@ -336,16 +337,17 @@ public final class Store {
       case Network _ -> script.withoutKey(this::nextUnixMicros);
       case OneKey(KeyDraft draft, _) ->
           script.on(draft, () -> shared.stepClock.nextUnixMicrosNear(draft.nowUnixMillis()));
-      case OneString(LegacyDraft draft) -> draft.unixMicrosOf(script, this::nextUnixMicros);
+      case OneString(PerRecordDraft draft) -> draft.unixMicrosOf(script, this::nextUnixMicros);
     };
   }
 
   public Key key(Bytes key) {
     return switch (scope) {
       case Network _ ->
-          new LegacyKey(this, storedString(key), Optional.of(new LegacyHash(this, location(key))));
+          new PerRecordKey(
+              this, storedString(key), Optional.of(new PerRecordHash(this, location(key))));
       case OneKey(KeyDraft draft, _) -> new DraftKey(draft);
-      case OneString(LegacyDraft draft) -> new LegacyKey(this, draft, Optional.empty());
+      case OneString(PerRecordDraft draft) -> new PerRecordKey(this, draft, Optional.empty());
     };
   }
 
@@ -354,7 +356,7 @@ public final class Store {
       case Network _ -> storedString(key);
       case OneKey(KeyDraft draft, _) ->
           new DraftCell(draft.single(), Optional.of(draft.map()).filter(_ -> !separatesTypes()));
-      case OneString(LegacyDraft draft) -> draft;
+      case OneString(PerRecordDraft draft) -> draft;
     };
   }
 
@@ -381,7 +383,7 @@ public final class Store {
   public Hash hash(Bytes key) {
     return scope instanceof OneKey(KeyDraft draft, _)
         ? checkedMap(draft, /* isSet= */ false)
-        : new LegacyHash(this, location(key));
+        : new PerRecordHash(this, location(key));
   }
 
   /** Returns the command's key as a set. Sets are available only inside an atomic step. */

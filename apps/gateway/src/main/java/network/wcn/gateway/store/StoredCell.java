@@ -49,8 +49,8 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
   }
 
   /** Reads the cell into an in-memory draft. */
-  LegacyDraft draft() {
-    return new LegacyDraft(
+  PerRecordDraft draft() {
+    return new PerRecordDraft(
         Optional.of(record.key()), record.get(), /* isHash= */ false, store.nowUnixMillis());
   }
 
@@ -110,7 +110,7 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
   }
 
   /** Runs {@code steps} by a compare-and-set of this record alone. */
-  public <T> T compareAndSet(Function<? super LegacyDraft, T> steps) {
+  public <T> T compareAndSet(Function<? super PerRecordDraft, T> steps) {
     AtomicReference<Optional<T>> result = new AtomicReference<>(Optional.empty());
     try {
       var _ =
@@ -118,8 +118,8 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
             if (isMap && refusesHash) {
               throw ErrorReplyException.wrongType();
             }
-            LegacyDraft draft =
-                new LegacyDraft(
+            PerRecordDraft draft =
+                new PerRecordDraft(
                     Optional.of(record.key()),
                     read,
                     isMap && !store.separatesTypes(),

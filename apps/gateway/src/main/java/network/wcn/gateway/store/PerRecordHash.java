@@ -21,21 +21,21 @@ import network.wcn.gateway.resp.Reply;
 
 /**
  * A hash in a network without atomic keys. Each field is read and written separately, and {@link
- * LegacyHashTtl} makes a best effort to keep their expirations equal. Its methods block.
+ * PerRecordHashTtl} makes a best effort to keep their expirations equal. Its methods block.
  */
-public final class LegacyHash implements Hash {
+public final class PerRecordHash implements Hash {
   private final Store store;
   private final StoredHash content;
   private final Bytes stored;
 
-  public LegacyHash(Store store, Bytes stored) {
+  public PerRecordHash(Store store, Bytes stored) {
     this.store = store;
     this.stored = stored;
     this.content = new StoredHash(store, stored);
   }
 
-  public LegacyHashTtl ttl() {
-    return new LegacyHashTtl(store, this, Database.ttlOfHash(stored));
+  public PerRecordHashTtl ttl() {
+    return new PerRecordHashTtl(store, this, Database.ttlOfHash(stored));
   }
 
   @Override
@@ -173,14 +173,14 @@ public final class LegacyHash implements Hash {
   }
 
   /** Copies all fields with their TTLs into an empty hash. */
-  void copyTo(LegacyHash other) {
+  void copyTo(PerRecordHash other) {
     content.forEachPage(page -> Store.forEach(page, entry -> copy(entry, other)));
     // Nodes refuse this read if the target has a header, beside which its note would not count.
     Expiration _ = other.ttl().read();
     other.ttl().setNote(store.records().pipeline(), ttl().read());
   }
 
-  private void copy(MapEntry entry, LegacyHash other) {
+  private void copy(MapEntry entry, PerRecordHash other) {
     Value value = Value.of(entry.record());
     other.field(entry.field()).set(value);
     if (ttl().isOwnTtl(entry.field(), value.expiration())) {

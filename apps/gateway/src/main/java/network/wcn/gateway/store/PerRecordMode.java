@@ -13,7 +13,7 @@ import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 
 /** A network without atomic keys, where only one string or one field changes atomically. */
-enum LegacyMode implements KeyMode {
+enum PerRecordMode implements KeyMode {
   INSTANCE;
 
   @Override
@@ -42,7 +42,7 @@ enum LegacyMode implements KeyMode {
         store
             .storedString(key)
             .compareAndSet(
-                draft -> steps.apply(store.metered(memory.newRun()).inLegacyStep(draft))));
+                draft -> steps.apply(store.metered(memory.newRun()).inRecordStep(draft))));
   }
 
   @Override
@@ -70,7 +70,7 @@ enum LegacyMode implements KeyMode {
 
   @Override
   public StoredHash.Head head(StoredHash hash) {
-    return new StoredHash.Head(/* isSet= */ false, legacy(hash).ownExpiration());
+    return new StoredHash.Head(/* isSet= */ false, fieldsOf(hash).ownExpiration());
   }
 
   @Override
@@ -80,20 +80,20 @@ enum LegacyMode implements KeyMode {
 
   @Override
   public void copy(StoredHash from, StoredHash to) {
-    legacy(from).copyTo(legacy(to));
+    fieldsOf(from).copyTo(fieldsOf(to));
   }
 
   @Override
   public void expire(StoredHash hash, Supplier<Expiration> expiration) {
-    legacy(hash).expire(expiration);
+    fieldsOf(hash).expire(expiration);
   }
 
   @Override
   public void delete(StoredHash hash) {
-    boolean _ = legacy(hash).delete(/* withString= */ false);
+    boolean _ = fieldsOf(hash).delete(/* withString= */ false);
   }
 
-  private static LegacyHash legacy(StoredHash hash) {
-    return new LegacyHash(hash.store(), hash.stored());
+  private static PerRecordHash fieldsOf(StoredHash hash) {
+    return new PerRecordHash(hash.store(), hash.stored());
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LegacyHashTtlTest {
+class PerRecordHashTtlTest {
   private static final Store.Options OPTIONS =
       new Store.Options(Records.UNLIMITED, false, true, false);
 

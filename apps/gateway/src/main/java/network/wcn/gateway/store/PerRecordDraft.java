@@ -14,7 +14,7 @@ import network.wcn.domain.record.RecordKey;
  * A cell in memory, between the read and the compare-and-set of one record. It is used in networks
  * without atomic keys.
  */
-public final class LegacyDraft implements Cell {
+public final class PerRecordDraft implements Cell {
   private final Optional<RecordKey> key;
   private final Optional<LiveRecord> read;
   private final boolean isHash;
@@ -23,7 +23,7 @@ public final class LegacyDraft implements Cell {
   private boolean isWritten;
 
   /** {@code key} is empty for a step that may use no record. */
-  LegacyDraft(
+  PerRecordDraft(
       Optional<RecordKey> key, Optional<LiveRecord> read, boolean isHash, long nowUnixMillis) {
     this.key = key;
     this.read = read;

@@ -12,8 +12,8 @@ import network.wcn.gateway.request.Unsupported;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Cell;
 import network.wcn.gateway.store.Database;
-import network.wcn.gateway.store.LegacyDraft;
-import network.wcn.gateway.store.LegacyHash;
+import network.wcn.gateway.store.PerRecordDraft;
+import network.wcn.gateway.store.PerRecordHash;
 import network.wcn.gateway.store.Store;
 import network.wcn.gateway.store.Value;
 
@@ -22,7 +22,7 @@ import network.wcn.gateway.store.Value;
  * keys. As in {@link AtomicScript}, a first run stops at the first command that needs a record.
  * That record is then read, and the script runs again.
  */
-final class LegacyScript {
+final class PerRecordScript {
   private final Store store;
   private final ScriptCall call;
 
@@ -30,7 +30,7 @@ final class LegacyScript {
   private record ScriptRecord(Database database, Bytes key, Optional<Bytes> field) {}
 
   /** The record that has been read for a run. */
-  private record Loaded(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {}
+  private record Loaded(ScriptRecord record, PerRecordDraft draft, Expiration ofNewField) {}
 
   /** Stops a run whose first record has not been read. */
   private static final class RecordNeededException extends RuntimeException {
@@ -44,13 +44,13 @@ final class LegacyScript {
     }
   }
 
-  LegacyScript(Store store, ScriptCall call) {
+  PerRecordScript(Store store, ScriptCall call) {
     this.store = store;
     this.call = call;
   }
 
   Reply run() {
-    Optional<LegacyDraft> transactionDraft = store.legacyDraft();
+    Optional<PerRecordDraft> transactionDraft = store.recordDraft();
     if (transactionDraft.isPresent()) {
       try {
         return call.keyInTransaction()
@@ -83,7 +83,7 @@ final class LegacyScript {
       store.prepareWrite(record.key);
     }
     if (record.field.isPresent()) {
-      LegacyHash hash = new LegacyHash(store, store.location(record.key));
+      PerRecordHash hash = new PerRecordHash(store, store.location(record.key));
       return hash.write(
           List.of(record.field.get()),
           hashExpiration ->
@@ -110,8 +110,8 @@ final class LegacyScript {
         });
   }
 
-  private Reply runOn(ScriptRecord record, LegacyDraft draft, Expiration ofNewField) {
-    return runWith(store.inLegacyStep(draft), Optional.of(new Loaded(record, draft, ofNewField)));
+  private Reply runOn(ScriptRecord record, PerRecordDraft draft, Expiration ofNewField) {
+    return runWith(store.inRecordStep(draft), Optional.of(new Loaded(record, draft, ofNewField)));
   }
 
   private Reply runWith(Store inMemory, Optional<Loaded> loaded) {

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * note's key marks the fields that have a TTL of their own, and each mark expires with its field.
  * Its methods block.
  */
-public final class LegacyHashTtl {
-  private static final Logger log = LoggerFactory.getLogger(LegacyHashTtl.class);
+public final class PerRecordHashTtl {
+  private static final Logger log = LoggerFactory.getLogger(PerRecordHashTtl.class);
 
   /**
    * How often fields are corrected after concurrent TTL changes. With more contention, the next
@@ -35,11 +35,11 @@ public final class LegacyHashTtl {
   private static final int MAX_CORRECTIONS = 3;
 
   private final Store store;
-  private final LegacyHash hash;
+  private final PerRecordHash hash;
   private final Bytes noteKey;
   private final RecordHandle note;
 
-  LegacyHashTtl(Store store, LegacyHash hash, Bytes noteKey) {
+  PerRecordHashTtl(Store store, PerRecordHash hash, Bytes noteKey) {
     this.store = store;
     this.hash = hash;
     this.noteKey = noteKey;

@@ -13,7 +13,7 @@ import network.wcn.gateway.request.Unsupported;
  *
  * @param hash empty in such a compare-and-set
  */
-record LegacyKey(Store store, Cell string, Optional<LegacyHash> hash) implements Key {
+record PerRecordKey(Store store, Cell string, Optional<PerRecordHash> hash) implements Key {
   @Override
   public Optional<KeyType> type() {
     if (hash.isEmpty()) {
@@ -31,7 +31,7 @@ record LegacyKey(Store store, Cell string, Optional<LegacyHash> hash) implements
 
   @Override
   public Optional<Expiration> expiration() {
-    return string.expiration().or(() -> hash.flatMap(LegacyHash::expiration));
+    return string.expiration().or(() -> hash.flatMap(PerRecordHash::expiration));
   }
 
   @Override
@@ -67,7 +67,8 @@ record LegacyKey(Store store, Cell string, Optional<LegacyHash> hash) implements
 
   @Override
   public Optional<KeyVersion> version() {
-    LegacyDraft read = string instanceof StoredCell stored ? stored.draft() : (LegacyDraft) string;
+    PerRecordDraft read =
+        string instanceof StoredCell stored ? stored.draft() : (PerRecordDraft) string;
     if (read.versionRead().isEmpty() && hash.filter(own -> own.content().exists()).isPresent()) {
       throw Unsupported.NO_ATOMIC_KEYS.refusalOf("WATCH of a hash");
     }
