@@ -19,6 +19,7 @@ import network.wcn.clientapp.NetworkAccess;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.copy.CopyReport;
 import network.wcn.gateway.copy.ServerChangedException;
+import network.wcn.gateway.migration.ReservedKeyMigration;
 import network.wcn.gateway.store.Store;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -68,7 +69,7 @@ final class CopyOptions extends Output {
     try (WcnClient client = connect(() -> connector.apply(settings.app().network()));
         ProgressLine.Ticking _ = progress().ticking(report::progress)) {
       InstantSource clock = () -> Instant.now().plus(client.clockCorrection());
-      Store store = new Store(namespace.open(client), clock, options);
+      Store store = new Store(namespace.open(client), clock, options, new ReservedKeyMigration());
       repeatIfServerChanges(() -> work.accept(store, report), report);
     } catch (OperationException e) {
       throw new CommandException(e.getMessage() + "; it is safe to repeat the command", e);

@@ -18,6 +18,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.connection.GatewayProtocol;
+import network.wcn.gateway.migration.ReservedKeyMigration;
 import network.wcn.gateway.store.Store;
 
 /** Assembles a gateway. Each command that blocks gets a virtual thread. */
@@ -86,6 +87,6 @@ public final class GatewayServer {
   }
 
   private Store store(Records records) {
-    return new Store(records, clock, settings.store());
+    return new Store(records, clock, settings.store(), new ReservedKeyMigration());
   }
 }

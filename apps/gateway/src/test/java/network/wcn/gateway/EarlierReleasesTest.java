@@ -102,7 +102,7 @@ class EarlierReleasesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"0261", "6576656e74", "00ff77636e79"})
-  void anAmbiguousKeyOf040IsCopiedByItsFirstWrite(String rest) {
+  void anAmbiguousKeyOf040IsCopiedAtItsFirstUse(String rest) {
     records.set(reserved(rest), OLD, Duration.ofMinutes(50));
     String key = inRequest(reserved(rest));
 
@@ -110,6 +110,38 @@ class EarlierReleasesTest {
     assertThat(replies("KEYS " + key)).contains("wcn");
     assertThat(replies("DEL KEY; EXISTS KEY".replace("KEY", key))).isEqualTo(":1 :0");
     assertThat(records.get(reserved(rest)).orElseThrow().value()).isEqualTo(OLD);
+  }
+
+  @Test
+  void everythingThat040StoredIsReadByItsName() throws IOException {
+    var _ = replies("FLUSHALL");
+    load(FIXTURE.resolveSibling("records-0.4.0.csv"));
+
+    assertThat(replies("GET %ffwcn%01a; GET %ffwcnevent; GET %ffwcnx; GET %ffwcn%00%ffwcny"))
+        .isEqualTo("$one $two $three $four");
+    assertThat(replies("HGETALL %ffwcn%02h; TTL %ffwcn%01a")).isEqualTo("*[$f $1 $g $2] :50");
+  }
+
+  @Test
+  void database0DoesNotSeeWhatIsWrittenToOtherDatabases() {
+    var _ =
+        replies(
+            "SELECT 2; SET s 1; SET t 1 EX 5000; HSET h f 1; HSET i f 1; EXPIRE i 5000; SELECT 0");
+
+    assertThat(replies("EXISTS %ffwcn%02s %ffwcn%02t %ffwcn%02h %ffwcn%02i")).isEqualTo(":0");
+  }
+
+  @Test
+  void anInterruptedCopyIsRefusedAtFirstAndThenRepeated() {
+    records.hset(reserved("0268"), Bytes.utf8("f"), OLD, DAY);
+    records.hset(reserved("0268"), Bytes.utf8("g"), OLD, DAY);
+    records.set(reserved("65ff77636e65ff77636e00ff77636e0268"), Bytes.utf8("copying"), DAY);
+    records.hset(reserved("00ff77636e0268"), Bytes.utf8("f"), OLD, DAY);
+    assertThat(replies("HLEN %ffwcn%02h")).startsWith("-TRYAGAIN");
+
+    gateway.network.advance(Duration.ofSeconds(31));
+
+    assertThat(replies("HLEN %ffwcn%02h")).isEqualTo(":2");
   }
 
   /** Both keys held 7. The gateway of 0.6.0 incremented the first and deleted the second. */
@@ -122,11 +154,11 @@ class EarlierReleasesTest {
   }
 
   @Test
-  void pipelinedWritesToAnAmbiguousHashKeepItsOtherFields() {
-    assertThat(
-            replies(
-                "HSET KEY f 3; HSET KEY i 4; HGETALL KEY; TTL KEY".replace("KEY", "%ffwcn%01h")))
-        .isEqualTo(":0 :1 *[$f $3 $g $2 $i $4] :7");
+  void pipelinedWritesToAnAmbiguousHashKeepItsOtherFields() throws IOException {
+    load(FIXTURE.resolveSibling("records-0.4.0.csv"));
+
+    assertThat(replies("HSET KEY f 3; HSET KEY i 4; HGETALL KEY".replace("KEY", "%ffwcn%02h")))
+        .isEqualTo(":0 :1 *[$f $3 $g $2 $i $4]");
   }
 
   @ParameterizedTest
@@ -137,7 +169,7 @@ class EarlierReleasesTest {
         "HDEL %ffwcn%01h f; EXPIRE %ffwcn%01h 5",
         "MULTI; APPEND %ffwcn%01a more; EXEC",
         "MULTI; DBSIZE; GETDEL %ffwcn%01a; EXEC",
-        "RENAME %ffwcn%01a %ffwcn%01h",
+        "SET %ffwcn%01a other; RENAME %ffwcn%01a %ffwcn%01h",
         "FLUSHDB"
       })
   void writesInDatabase0LeaveOtherDatabasesAndTtlNotesAlone(String requests) {

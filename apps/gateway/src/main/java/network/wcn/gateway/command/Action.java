@@ -142,9 +142,6 @@ public sealed interface Action {
 
     private Reply runOn(Store given) {
       try {
-        if (writes) {
-          keys.forEach(given::prepareWrite);
-        }
         return PerRecordHashTtl.unlessRetired(() -> steps.apply(given), () -> steps.apply(given));
       } catch (ErrorReplyException e) {
         return e.reply();

@@ -82,7 +82,6 @@ final class AtomicScript {
     if (call.isReadOnly()) {
       return ofKey.read(needed.key, wanted, steps);
     }
-    ofKey.prepareWrite(needed.key);
     return ofKey.update(needed.key, wanted, steps);
   }
 

@@ -99,7 +99,6 @@ final class ListingCommands {
   }
 
   private static void delete(Store store, KeyPage.Entry entry) {
-    store.prepareWrite(entry.key());
     if (entry.isMap()) {
       store.storedHash(entry.key()).delete();
     } else if (store.string(entry.key()).existsForUpdate()) {
@@ -135,7 +134,7 @@ final class ListingCommands {
 
   /**
    * Returns the stored keys that belong to the store's database, under the names that clients use.
-   * A {@code ReservedKey} that is stored in both of its locations is listed once.
+   * A record that commands do not use for its name is left out.
    */
   static Stream<KeyPage.Entry> entriesOf(Store store, List<KeyPage.Entry> stored) {
     return stored.stream()

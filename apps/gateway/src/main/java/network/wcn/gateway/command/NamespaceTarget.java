@@ -82,7 +82,6 @@ public final class NamespaceTarget implements Target {
     // Check the TTL first: if it is too long, the hash must not be written at all.
     Optional<Expiration> expiration =
         first.keyExpiry().map(TimeForm::expirationAt).map(database::grant);
-    database.prepareWrite(first.name().key());
     Arguments arguments = commandFor(items);
     Command.OfRecords command = (Command.OfRecords) Commands.find(arguments.name()).orElseThrow();
     if (first.type() == Item.Type.STRING || expiration.isEmpty()) {

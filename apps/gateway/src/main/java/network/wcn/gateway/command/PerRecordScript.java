@@ -79,9 +79,6 @@ final class PerRecordScript {
    * may have selected itself.
    */
   private Reply commit(Store store, ScriptRecord record) {
-    if (!call.isReadOnly()) {
-      store.prepareWrite(record.key);
-    }
     if (record.field.isPresent()) {
       PerRecordHash hash = new PerRecordHash(store, store.location(record.key));
       return hash.write(

@@ -288,9 +288,6 @@ final class Transaction {
 
     private Optional<Reply> onOneKey(Store store) {
       Bytes key = namedKeys().getFirst();
-      if (keys().isEmpty()) {
-        store.prepareWrite(key);
-      }
       return store
           .mode()
           .transact(

@@ -10,11 +10,9 @@ import network.wcn.domain.record.MapTtl;
  *
  * <pre>
  * prefix, 01 to 0F, key     a key of databases 1 to 15
- * prefix, 00, key           an escaped key of database 0, which itself begins with the prefix
+ * prefix, 00, key           an escaped key of database 0, which itself has one of these forms
  * prefix, 'e', stored key   the TTL note of a hash
  * </pre>
- *
- * @see ReservedKey
  */
 public record Database(int index) {
   public static final int COUNT = 16;
@@ -22,14 +20,19 @@ public record Database(int index) {
 
   private static final Bytes RESERVED = Bytes.of((byte) 0xff).concat(Bytes.utf8("wcn"));
 
-  /** Returns whether {@code key} is a {@link ReservedKey}, which has two possible locations. */
+  /** Returns whether {@code key} is in database 0 and begins with the reserved prefix. */
   public boolean isReserved(Bytes key) {
     return index == 0 && key.startsWith(RESERVED);
   }
 
-  /** Returns the network's key for {@code key}. A reserved key is escaped. */
+  /** Returns the network's key for {@code key}. */
   public Bytes stored(Bytes key) {
-    return index == 0 && !isReserved(key) ? key : prefix().concat(key);
+    return index == 0 && !isEncoded(key) ? key : prefix().concat(key);
+  }
+
+  /** Returns the escaped form of a key of database 0. */
+  public static Bytes escaped(Bytes key) {
+    return FIRST.prefix().concat(key);
   }
 
   /** Returns a prefix of all stored keys whose names begin with {@code keyPrefix}. */
@@ -48,13 +51,13 @@ public record Database(int index) {
   }
 
   /** Returns whether a stored key has one of the three prefixed forms in the class comment. */
-  static boolean isEncoded(Bytes stored) {
+  public static boolean isEncoded(Bytes stored) {
     if (!stored.startsWith(RESERVED) || stored.size() == RESERVED.size()) {
       return false;
     }
     int tag = Byte.toUnsignedInt(stored.unsafeArray()[RESERVED.size()]);
     return tag == 0
-        ? stored.startsWith(FIRST.stored(RESERVED))
+        ? stored.startsWith(escaped(RESERVED))
         : tag < COUNT || stored.startsWith(MapTtl.NOTE_PREFIX);
   }
 

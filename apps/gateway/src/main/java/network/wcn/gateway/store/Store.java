@@ -71,6 +71,13 @@ public final class Store {
     }
   }
 
+  /** Finds the keys that are {@linkplain Database#isReserved reserved}. */
+  @FunctionalInterface
+  public interface ReservedKeys {
+    /** Returns the network's key for {@code key}, after any conversion that it needs. May block. */
+    Bytes locate(Store store, Bytes key);
+  }
+
   /** Where commands read and write: the network, or an in-memory draft. */
   private sealed interface Scope {}
 
@@ -93,6 +100,7 @@ public final class Store {
       Records records,
       Records nearestRecords,
       Options options,
+      ReservedKeys reservedKeys,
       InstantSource clock,
       UniqueClock ownClock,
       UniqueClock stepClock,
@@ -106,13 +114,19 @@ public final class Store {
   private final LongConsumer reserve;
   private final Scope scope;
 
-  /** Makes the store of a namespace; {@code clock} has the time of the network. */
+  /** Makes the store of a namespace that has nothing to convert. */
   public Store(Records records, InstantSource clock, Options options) {
+    this(records, clock, options, (_, key) -> Database.FIRST.stored(key));
+  }
+
+  /** Makes the store of a namespace; {@code clock} has the time of the network. */
+  public Store(Records records, InstantSource clock, Options options, ReservedKeys reservedKeys) {
     this(
         new Shared(
             records,
             options.hasNearestReads ? records.nearest() : records,
             options,
+            reservedKeys,
             clock,
             new UniqueClock(clock),
             new UniqueClock(clock),
@@ -376,7 +390,7 @@ public final class Store {
   }
 
   /** Returns the string under a stored key, as returned by {@link #location}. */
-  StoredCell stringAt(Bytes stored) {
+  public StoredCell stringAt(Bytes stored) {
     return new StoredCell(this, records().at(stored), /* refusesHash= */ false);
   }
 
@@ -409,24 +423,9 @@ public final class Store {
     return new StoredHash(this, location(key));
   }
 
-  /**
-   * Returns the network's key for {@code key}. This reads from the network only for a {@link
-   * ReservedKey}.
-   */
+  /** Returns the network's key for {@code key}. This blocks only for a reserved key. */
   public Bytes location(Bytes key) {
-    return database.isReserved(key) ? new ReservedKey(this, key).location() : database.stored(key);
-  }
-
-  /** Must be called before {@code key} is changed. An atomic transaction has done so already. */
-  public void prepareWrite(Bytes key) {
-    if (!isInStep() && database.isReserved(key)) {
-      new ReservedKey(this, key).prepareWrite();
-    }
-  }
-
-  /** Returns the monitor that keeps a user's commands from copying a {@link ReservedKey} twice. */
-  Object copyLock() {
-    return shared;
+    return database.isReserved(key) ? shared.reservedKeys.locate(this, key) : database.stored(key);
   }
 
   public boolean shortensTtls() {
