@@ -27,6 +27,7 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.relay.delivery.Notifier;
 import network.wcn.relay.delivery.Relay;
+import network.wcn.relay.migration.TopicMigration;
 import network.wcn.relay.push.PushServer;
 import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.socket.RelayProtocol;
@@ -79,7 +80,8 @@ public final class RelayServer {
                 settings.maxHold(),
                 push.map(Notifier.class::cast),
                 new SecureRandom()),
-            new NetworkStore(app.records(), clock, tasks, metrics),
+            new NetworkStore(
+                app.records(), new TopicMigration(app.records()), clock, tasks, metrics),
             wakeUps,
             clock,
             Ticker.system());

@@ -12,7 +12,6 @@ import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.Position;
-import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Topic;
 
 /**
@@ -61,9 +60,6 @@ final class Cursors {
   /** One cursor, which all connections of its client share. */
   final class Entry {
     private final Key key;
-
-    /** Receipts that are not stored yet, for messages from 0.4.0 relays, which have no position. */
-    private final List<Receipt> receipts = new ArrayList<>(0);
 
     /** The positions at which recent reads ended as {@link Backlog.End#GAP}. */
     private final List<Position> gaps = new ArrayList<>(0);
@@ -116,9 +112,6 @@ final class Cursors {
 
     private void markReceived(Message message) {
       cursor = cursor.with(message);
-      if (message.position().isEmpty()) {
-        receipts.add(message.receiptOf(key.client));
-      }
       scheduleWrite();
     }
 
@@ -127,7 +120,7 @@ final class Cursors {
      * messages from the stored cursor, so a stale one would make the mailbox look full.
      */
     private void scheduleWrite() {
-      if (++unwrittenChanges > context.limits().maxMailboxMessages() / 4 || !receipts.isEmpty()) {
+      if (++unwrittenChanges > context.limits().maxMailboxMessages() / 4) {
         write();
       } else if (unwrittenChanges == 1) {
         context.timers().after(WRITE_DELAY, this::write);
@@ -154,12 +147,8 @@ final class Cursors {
       isWriting = true;
       unwrittenChanges = 0;
       skippedSinceWrite = 0;
-      List<Receipt> pendingReceipts = List.copyOf(receipts);
-      receipts.clear();
       var _ =
-          Futures.outcome(
-                  new RequestRetrier(context, context.timers().nanos())
-                      .retry(() -> store(pendingReceipts)))
+          Futures.outcome(new RequestRetrier(context, context.timers().nanos()).retry(this::store))
               .thenRun(() -> {
                 isWriting = false;
                 if (referenceCount == 0) {
@@ -170,7 +159,7 @@ final class Cursors {
               });
     }
 
-    private CompletableFuture<Boolean> store(List<Receipt> pendingReceipts) {
+    private CompletableFuture<Boolean> store() {
       TopicStore store = context.store();
       CompletableFuture<?> read =
           isLoaded
@@ -178,9 +167,7 @@ final class Cursors {
               : store
                   .readHead(key.topic)
                   .thenAccept(head -> cursor = cursor.merge(head.cursorOf(key.client)));
-      return read.thenCompose(
-              _ -> Futures.inParallel(pendingReceipts, receipt -> store.add(key.topic, receipt)))
-          .thenCompose(_ -> store.add(key.topic, cursor, context.options().self()))
+      return read.thenCompose(_ -> store.add(key.topic, cursor, context.options().self()))
           .thenApply(_ -> true);
     }
   }

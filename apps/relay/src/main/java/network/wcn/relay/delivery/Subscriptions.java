@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import network.wcn.relay.rules.Backlog;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
-import network.wcn.relay.rules.MessageId;
 import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
@@ -27,24 +25,13 @@ import network.wcn.relay.rules.WakeUp;
 
 /** The subscriptions of this relay's connections, and their routes in the network. */
 final class Subscriptions {
-  /**
-   * Every Nth sweep reads from the start of the topic, to find messages that 0.4.0 relays have
-   * written, even if no such relay is known in this topic.
-   */
-  private static final int SWEEPS_PER_WHOLE_READ = 10;
 
   private final Context context;
   private final RelayAddress self;
   private final TopicStore store;
   private final Cursors cursors;
   private final Sweeps sweeps;
-  private final Map<Topic, Subscribers> topics = new HashMap<>();
-
-  private static final class Subscribers {
-    final Map<Session, Cursors.Entry> sessions = new LinkedHashMap<>(2);
-    boolean hasLegacyRelay;
-    int sweepCount;
-  }
+  private final Map<Topic, Map<Session, Cursors.Entry>> topics = new HashMap<>();
 
   Subscriptions(Context context, Cursors cursors) {
     this.context = context;
@@ -83,10 +70,10 @@ final class Subscriptions {
     // the read and the reply.
     session.topics().add(topic);
     sweeps.add(topic);
-    Subscribers subscribers = topics.computeIfAbsent(topic, _ -> new Subscribers());
+    Map<Session, Cursors.Entry> subscribers =
+        topics.computeIfAbsent(topic, _ -> new LinkedHashMap<>(2));
     Backlog backlog =
         subscribers
-            .sessions
             .computeIfAbsent(session, _ -> cursors.acquire(topic, session.client()))
             .newBacklog(Outbox.CAPACITY);
     return store
@@ -136,7 +123,7 @@ final class Subscriptions {
 
   private Route newRoute(ClientId client, TopicState page) {
     long now = context.nowMicros();
-    return new Route(client, self, now, OptionalLong.of(page.subscribedSince(client).orElse(now)));
+    return new Route(client, self, now, page.subscribedSince(client).orElse(now));
   }
 
   /**
@@ -165,10 +152,10 @@ final class Subscriptions {
   /** Stops pushing a topic to a connection. The client's routes stay. */
   void detach(Session session, Topic topic) {
     session.removeTopic(topic);
-    Subscribers subscribers = topics.get(topic);
+    Map<Session, Cursors.Entry> subscribers = topics.get(topic);
     if (subscribers != null) {
-      Optional.ofNullable(subscribers.sessions.remove(session)).ifPresent(Cursors.Entry::release);
-      if (subscribers.sessions.isEmpty()) {
+      Optional.ofNullable(subscribers.remove(session)).ifPresent(Cursors.Entry::release);
+      if (subscribers.isEmpty()) {
         topics.remove(topic);
         sweeps.remove(topic);
       }
@@ -176,22 +163,18 @@ final class Subscriptions {
   }
 
   private List<Session> sessions(Topic topic, ClientId client) {
-    Subscribers subscribers = topics.get(topic);
+    Map<Session, Cursors.Entry> subscribers = topics.get(topic);
     return subscribers == null
         ? List.of()
-        : subscribers.sessions.keySet().stream()
-            .filter(session -> session.client().equals(client))
-            .toList();
+        : subscribers.keySet().stream().filter(session -> session.client().equals(client)).toList();
   }
 
   /** Offers the message of a wake-up to every connection of its client. */
   void wake(WakeUp wakeUp) {
     Message message = wakeUp.message();
     for (Session session : sessions(message.topic(), wakeUp.client())) {
-      Subscribers subscribers = Objects.requireNonNull(topics.get(message.topic()));
-      subscribers.hasLegacyRelay |=
-          message.position().isEmpty() && !message.id().equals(MessageId.UNKNOWN);
-      Cursors.Entry entry = Objects.requireNonNull(subscribers.sessions.get(session));
+      Map<Session, Cursors.Entry> subscribers = Objects.requireNonNull(topics.get(message.topic()));
+      Cursors.Entry entry = Objects.requireNonNull(subscribers.get(session));
       Cursor cursor = entry.cursor();
       if (!entry.isLoaded()) {
         sweeps.sweepNow(message.topic());
@@ -204,18 +187,17 @@ final class Subscriptions {
   }
 
   private CompletableFuture<?> sweep(Topic topic) {
-    Subscribers subscribers = Objects.requireNonNull(topics.get(topic));
+    Map<Session, Cursors.Entry> subscribers = Objects.requireNonNull(topics.get(topic));
     Map<Session, Backlog> backlogs = new LinkedHashMap<>();
-    subscribers.sessions.forEach(
+    subscribers.forEach(
         (session, cursor) -> backlogs.put(session, cursor.newBacklog(Outbox.CAPACITY)));
     long from =
-        subscribers.sessions.values().stream()
+        subscribers.values().stream()
             .mapToLong(entry -> entry.cursor().untilMicros())
             .min()
             .orElseThrow();
-    boolean isWhole =
-        subscribers.hasLegacyRelay || ++subscribers.sweepCount % SWEEPS_PER_WHOLE_READ == 0;
-    return (isWhole ? store.read(topic) : store.read(topic, from))
+    return store
+        .read(topic, from)
         .thenCompose(page -> offer(topic, subscribers, page, backlogs))
         .thenCompose(page -> renewRoutes(topic, subscribers, page));
   }
@@ -225,24 +207,25 @@ final class Subscriptions {
    * returns the last page.
    */
   private CompletableFuture<TopicState> offer(
-      Topic topic, Subscribers subscribers, TopicState first, Map<Session, Backlog> backlogs) {
-    subscribers.hasLegacyRelay |=
-        first.routes().stream().anyMatch(Route::isFromLegacyRelay)
-            || first.messages().stream().anyMatch(message -> message.position().isEmpty());
+      Topic topic,
+      Map<Session, Cursors.Entry> subscribers,
+      TopicState first,
+      Map<Session, Backlog> backlogs) {
     return store
         .scan(topic, first, backlogs.values())
         .thenApply(last -> {
           backlogs.forEach((session, backlog) ->
-              Optional.ofNullable(subscribers.sessions.get(session))
+              Optional.ofNullable(subscribers.get(session))
                   .ifPresent(
                       cursor -> session.offer(topic, cursor.applyRead(backlog), backlog.end())));
           return last;
         });
   }
 
-  private CompletableFuture<?> renewRoutes(Topic topic, Subscribers subscribers, TopicState page) {
+  private CompletableFuture<?> renewRoutes(
+      Topic topic, Map<Session, Cursors.Entry> subscribers, TopicState page) {
     List<ClientId> withoutRoute =
-        subscribers.sessions.keySet().stream()
+        subscribers.keySet().stream()
             .filter(session -> !session.isSubscribing(topic) && !hasRoute(session.client(), page))
             .map(Session::client)
             .distinct()

@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
-import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
@@ -24,10 +23,7 @@ import network.wcn.relay.rules.TopicState;
  * thread, and fail with {@link RefusedException}. A failed write may still take effect.
  */
 public interface TopicStore {
-  /**
-   * Returns the first page, which is all of a small topic. Only this page includes messages from
-   * 0.4.0 relays.
-   */
+  /** Returns the first page, which is all of a small topic. */
   CompletableFuture<TopicState> read(Topic topic);
 
   /** Returns a page of the messages published at or after {@code fromMicros}. */
@@ -41,8 +37,6 @@ public interface TopicStore {
 
   /** Stores a message. Readers see it only when its content is stored. */
   CompletableFuture<?> add(Message message, Content content);
-
-  CompletableFuture<?> add(Topic topic, Receipt receipt);
 
   /** Stores a cursor, replacing the one that {@code writer} stored earlier for the same client. */
   CompletableFuture<?> add(Topic topic, Cursor cursor, RelayAddress writer);

@@ -24,7 +24,6 @@ import network.wcn.relay.delivery.TopicStore;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
-import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.RelayAddress;
@@ -47,7 +46,17 @@ public final class NetworkStore implements TopicStore {
 
   private static final int PAGE_COUNT = 256;
 
+  /**
+   * Converts the entries of a topic that sort before its messages, which have an earlier format.
+   */
+  @FunctionalInterface
+  public interface Migration {
+    /** Blocks until they are converted. {@code head} has the topic's routes and cursors. */
+    void convert(TopicStore store, Topic topic, List<MapEntry> entries, TopicState head);
+  }
+
   private final AsyncRecords records;
+  private final Migration migration;
   private final WallClock clock;
   private final Executor relayThread;
   private final Metrics.Counter reads;
@@ -56,8 +65,14 @@ public final class NetworkStore implements TopicStore {
   private long loggedAtSeconds;
 
   /** Creates a store whose futures complete on {@code relayThread}. */
-  public NetworkStore(Records records, WallClock clock, Executor relayThread, Metrics metrics) {
+  public NetworkStore(
+      Records records,
+      Migration migration,
+      WallClock clock,
+      Executor relayThread,
+      Metrics metrics) {
     this.records = records.async();
+    this.migration = migration;
     this.clock = clock;
     this.relayThread = relayThread;
     this.reads = metrics.counter("wcn_relay_store_operations_total", "kind", "read");
@@ -67,37 +82,37 @@ public final class NetworkStore implements TopicStore {
 
   @Override
   public CompletableFuture<TopicState> read(Topic topic) {
-    return scanFrom(
-        topic,
-        TopicRecords.before(clock.unixMicros()),
-        FIRST_PAGE_COUNT,
-        new ArrayList<>(),
-        OptionalLong.empty());
+    return scanFromStart(topic, FIRST_PAGE_COUNT);
   }
 
   @Override
   public CompletableFuture<TopicState> read(Topic topic, long fromMicros) {
-    return scanFrom(
-        topic,
-        TopicRecords.before(TopicRecords.LOG + fromMicros),
-        PAGE_COUNT,
-        new ArrayList<>(),
-        OptionalLong.empty());
+    return fromMicros == 0
+        ? scanFromStart(topic, PAGE_COUNT)
+        : scanFrom(topic, TopicRecords.LOG + fromMicros, PAGE_COUNT);
   }
 
   @Override
   public CompletableFuture<TopicState> readHead(Topic topic) {
-    return scanFrom(
-        topic,
-        TopicRecords.before(TopicRecords.HEAD),
-        PAGE_COUNT,
-        new ArrayList<>(),
-        OptionalLong.empty());
+    return scanFrom(topic, TopicRecords.HEAD, PAGE_COUNT);
   }
 
   /**
-   * Scans to the end of the map. Once a page ends among the format 2 messages, the remaining
-   * messages are left for the next read, and the scan skips to the head.
+   * Scans the whole topic, so that no cursor passes a message that is yet to be converted. The
+   * place of such an entry is its expiry.
+   */
+  private CompletableFuture<TopicState> scanFromStart(Topic topic, int count) {
+    return scanFrom(topic, clock.unixMicros(), count);
+  }
+
+  private CompletableFuture<TopicState> scanFrom(Topic topic, long place, int count) {
+    return scanFrom(
+        topic, TopicRecords.before(place), count, new ArrayList<>(), OptionalLong.empty());
+  }
+
+  /**
+   * Scans to the end of the map. Once a page ends among the messages, the remaining messages are
+   * left for the next read, and the scan skips to the head.
    */
   private CompletableFuture<TopicState> scanFrom(
       Topic topic, Bytes after, int count, List<MapEntry> read, OptionalLong nextMicros) {
@@ -106,7 +121,7 @@ public final class NetworkStore implements TopicStore {
         .thenCompose(page -> {
           read.addAll(page.entries());
           if (!page.hasNext() || page.entries().isEmpty()) {
-            return completedFuture(TopicRecords.state(topic, read, nextMicros));
+            return stateOf(topic, read, nextMicros);
           }
           long place = TopicRecords.placeOf(read.getLast());
           // The next read restarts at this place, so skip only if that makes progress.
@@ -125,10 +140,25 @@ public final class NetworkStore implements TopicStore {
         });
   }
 
+  private CompletableFuture<TopicState> stateOf(
+      Topic topic, List<MapEntry> read, OptionalLong nextMicros) {
+    List<MapEntry> old =
+        read.stream().filter(entry -> TopicRecords.placeOf(entry) < TopicRecords.LOG).toList();
+    TopicState state = TopicRecords.state(topic, read, nextMicros);
+    if (old.isEmpty()) {
+      return completedFuture(state);
+    }
+    return onRelayThread(
+            CompletableFuture.runAsync(
+                () -> migration.convert(this, topic, old, state),
+                Thread.ofVirtual().name("relay-migration")::start))
+        .thenCompose(_ -> scanFrom(topic, TopicRecords.LOG, PAGE_COUNT));
+  }
+
   @Override
   public CompletableFuture<Optional<Content>> content(Message message) {
     reads.increment();
-    if (TopicRecords.hasContentRecord(message)) {
+    if (message.sizeBytes() > Message.MAX_INLINE_BYTES) {
       return onRelayThread(records.get(TopicRecords.contentKey(message)))
           .thenApply(found -> found.map(LiveRecord::value).flatMap(TopicRecords::content));
     }
@@ -152,12 +182,6 @@ public final class NetworkStore implements TopicStore {
     Bytes key = TopicRecords.contentKey(message);
     return onRelayThread(records.set(key, TopicRecords.value(content), ttl))
         .thenCompose(_ -> entry.get());
-  }
-
-  @Override
-  public CompletableFuture<?> add(Topic topic, Receipt receipt) {
-    return set(
-        topic, TopicRecords.field(receipt), Bytes.empty(), ttlUntil(receipt.expiresAtMicros()));
   }
 
   @Override

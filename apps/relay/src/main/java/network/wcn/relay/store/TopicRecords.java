@@ -14,31 +14,27 @@ import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
 import network.wcn.relay.rules.MessageId;
 import network.wcn.relay.rules.Position;
-import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.RelayAddress;
 import network.wcn.relay.rules.Route;
 import network.wcn.relay.rules.Topic;
 import network.wcn.relay.rules.TopicState;
 
 /**
- * Encodes the relay's records, in formats 1 and 2. Relays of 0.4.0 write format 1, and can read the
- * messages and routes of format 2.
+ * Encodes the relay's records, in format 2.
  *
  * <p>A topic is one map under the key {@code relay/1/<topic>}. Each field has 73 bytes; numbers are
  * big-endian, and times are microseconds:
  *
  * <pre>
- *            place (8)         kind  32 bytes         32 bytes    value
- * message 1  expiry            'm'   message ID       publisher   time (8), size (4), content
- * receipt 1  expiry            'a'   message ID       receiver    nothing
- * message 2  2^62 + its time   'm'   see below        publisher   as in format 1
- * cursor 2   2^63 - 1          'c'   location, zeros  receiver    see {@link CursorCodec}
- * route      2^63 - 1          'r'   location, zeros  subscriber  time (8), the relay's key (32);
- *                                                                 in format 2: subscribed since (8)
+ *          place (8)        kind  32 bytes         32 bytes    value
+ * message  2^62 + its time  'm'   see below        publisher   time (8), size (4), content
+ * cursor   2^63 - 1         'c'   location, zeros  receiver    see {@link CursorCodec}
+ * route    2^63 - 1         'r'   location, zeros  subscriber  time (8), the relay's key (32),
+ *                                                              subscribed since (8; 0 if absent)
  * </pre>
  *
- * <p>The "place" is a field's sort key. In a format 2 message, the first 32-byte column holds the
- * first half of the ID (16), the stream (8), the number (4) and the {@code ttl} in seconds (4).
+ * <p>The "place" is a field's sort key. In a message, the first 32-byte column holds the first half
+ * of the ID (16), the stream (8), the number (4) and the {@code ttl} in seconds (4).
  *
  * <p>A content is encoded as its tag (4), the size of its attestation (4), the attestation and the
  * text. A large content is a separate record, whose key is the map's key followed by the field.
@@ -50,21 +46,20 @@ public final class TopicRecords {
   /** The size of every field. */
   public static final int FIELD_SIZE_BYTES = 73;
 
-  /** The place at which the messages of format 2 begin. */
+  /** The place at which the messages begin. */
   static final long LOG = 1L << 62;
 
   /** The place of the cursors and routes. */
   static final long HEAD = Long.MAX_VALUE;
 
   private static final byte MESSAGE = 'm';
-  private static final byte RECEIPT = 'a';
   private static final byte CURSOR = 'c';
   private static final byte ROUTE = 'r';
   private static final int ID_SIZE_BYTES = 32;
 
   private TopicRecords() {}
 
-  static Bytes key(Topic topic) {
+  public static Bytes key(Topic topic) {
     return Bytes.utf8("relay/1/" + topic.hex());
   }
 
@@ -78,10 +73,7 @@ public final class TopicRecords {
   }
 
   public static Bytes field(Message message) {
-    if (message.position().isEmpty()) {
-      return field(message.expiresAtMicros(), MESSAGE, message.id().hash(), message.publisher());
-    }
-    Position position = message.position().get();
+    Position position = message.position();
     ByteBuffer id =
         ByteBuffer.allocate(ID_SIZE_BYTES)
             .put(message.id().hash().unsafeArray(), 0, MessageId.USED_BYTES)
@@ -90,10 +82,6 @@ public final class TopicRecords {
             .putInt((int) ((message.expiresAtMicros() - message.publishedAtMicros()) / 1_000_000));
     return field(
         LOG + message.publishedAtMicros(), MESSAGE, Bytes.wrap(id.array()), message.publisher());
-  }
-
-  static Bytes field(Receipt receipt) {
-    return field(receipt.expiresAtMicros(), RECEIPT, receipt.message().hash(), receipt.client());
   }
 
   static Bytes field(Route route) {
@@ -124,13 +112,6 @@ public final class TopicRecords {
     return place < 0 ? HEAD : place;
   }
 
-  /** Returns whether a message's content is a record of its own. */
-  static boolean hasContentRecord(Message message) {
-    return message.position().isEmpty()
-        ? !message.isSmall()
-        : message.sizeBytes() > Message.MAX_INLINE_BYTES;
-  }
-
   public static Bytes value(Message message) {
     ByteBuffer head = ByteBuffer.allocate(Long.BYTES + Integer.BYTES);
     return Bytes.wrap(head.putLong(message.publishedAtMicros()).putInt(message.sizeBytes()).array())
@@ -142,7 +123,7 @@ public final class TopicRecords {
         ByteBuffer.allocate(2 * Long.BYTES + ID_SIZE_BYTES)
             .putLong(route.writtenAtMicros())
             .put(route.relay().key().unsafeArray())
-            .putLong(route.sinceMicros().orElse(0))
+            .putLong(route.sinceMicros())
             .array());
   }
 
@@ -159,7 +140,6 @@ public final class TopicRecords {
   /** Returns the state of a topic. Fields of other kinds, and malformed ones, are left out. */
   static TopicState state(Topic topic, List<MapEntry> entries, OptionalLong nextMicros) {
     List<Message> messages = new ArrayList<>();
-    List<Receipt> receipts = new ArrayList<>();
     List<Cursor> cursors = new ArrayList<>();
     List<Route> routes = new ArrayList<>();
     for (MapEntry entry : entries) {
@@ -170,14 +150,12 @@ public final class TopicRecords {
       Bytes value = entry.record().value();
       switch (field.kind()) {
         case MESSAGE -> message(topic, entry.field(), value).ifPresent(messages::add);
-        case RECEIPT ->
-            receipts.add(new Receipt(new MessageId(field.id()), field.client(), field.place()));
         case CURSOR -> CursorCodec.decode(field.client(), value).ifPresent(cursors::add);
         case ROUTE -> route(field, value).ifPresent(routes::add);
         default -> {}
       }
     }
-    return new TopicState(messages, receipts, cursors, routes, nextMicros);
+    return new TopicState(messages, cursors, routes, nextMicros);
   }
 
   private record Field(long place, byte kind, Bytes id, ClientId client) {
@@ -198,18 +176,6 @@ public final class TopicRecords {
     long time = in.getLong();
     int size = in.getInt();
     Optional<Content> content = content(Bytes.of(in));
-    if (field.place() < LOG) {
-      return Optional.of(
-          new Message(
-              topic,
-              new MessageId(field.id()),
-              field.client(),
-              time,
-              field.place(),
-              size,
-              content,
-              Optional.empty()));
-    }
     ByteBuffer rest = ByteBuffer.wrap(field.id().unsafeArray()).position(MessageId.USED_BYTES);
     Position position = new Position(rest.getLong(), rest.getInt());
     return Optional.of(
@@ -221,7 +187,7 @@ public final class TopicRecords {
             time + rest.getInt() * 1_000_000L,
             size,
             content,
-            Optional.of(position)));
+            position));
   }
 
   private static Optional<Route> route(Field field, Bytes value) {
@@ -236,10 +202,10 @@ public final class TopicRecords {
             field.client(),
             new RelayAddress(location, take(in, ID_SIZE_BYTES)),
             writtenAtMicros,
-            in.remaining() < Long.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getLong())));
+            in.remaining() < Long.BYTES ? 0 : in.getLong()));
   }
 
-  static Optional<Content> content(Bytes value) {
+  public static Optional<Content> content(Bytes value) {
     if (value.size() < 2 * Integer.BYTES) {
       return Optional.empty();
     }

@@ -10,11 +10,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.Sha256;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Limits;
-import network.wcn.relay.rules.Message;
-import network.wcn.relay.rules.MessageId;
 import network.wcn.relay.rules.Outbox;
 import network.wcn.relay.rules.Publication;
 import network.wcn.relay.rules.Refusal;
@@ -333,31 +330,5 @@ class DeliveryTest {
     request("sign", "sign another");
 
     assertEquals(List.of(wallet.id, wallet.id), world.notified);
-  }
-
-  @Test
-  void aMessageOfAnOldRelayIsDeliveredOnceAlthoughTheCursorHasPassedItsTime() {
-    long now = world.unixMicros();
-    publish("new");
-    world.run(SWEEP.multipliedBy(2));
-    Content content = new Content(Bytes.utf8("old"), 0, Bytes.empty());
-    world.store.messages.put(
-        new Message(
-            TOPIC,
-            new MessageId(Sha256.of()),
-            app.id,
-            now,
-            now + 900_000_000,
-            3,
-            Optional.of(content),
-            Optional.empty()),
-        content);
-
-    for (int relay : List.of(2, 3)) {
-      wallet.connect(relay);
-      world.run(SWEEP);
-    }
-
-    assertEquals(List.of("new", "old"), wallet.pushed);
   }
 }

@@ -14,7 +14,6 @@ import java.util.function.Supplier;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Cursor;
 import network.wcn.relay.rules.Message;
-import network.wcn.relay.rules.Receipt;
 import network.wcn.relay.rules.Refusal;
 import network.wcn.relay.rules.RefusedException;
 import network.wcn.relay.rules.RelayAddress;
@@ -31,7 +30,6 @@ final class SimulatedStore {
   int operationCount;
   int messagesRead;
 
-  private final Map<Receipt, Topic> receipts = new LinkedHashMap<>();
   private final Map<List<Object>, Cursor> cursors = new LinkedHashMap<>();
   private final Map<Topic, List<Route>> routes = new HashMap<>();
   private final Simulation world;
@@ -52,24 +50,14 @@ final class SimulatedStore {
                 isWanted.test(message) && message.topic().equals(topic) && !message.isExpired(now))
             .toList();
     OptionalLong next =
-        all.stream()
-            .filter(message -> message.position().isPresent())
-            .mapToLong(Message::publishedAtMicros)
-            .sorted()
-            .skip(size)
-            .findFirst();
+        all.stream().mapToLong(Message::publishedAtMicros).sorted().skip(size).findFirst();
     List<Message> page =
         all.stream()
-            .filter(message ->
-                message.position().isEmpty()
-                    || message.publishedAtMicros() < next.orElse(Long.MAX_VALUE))
+            .filter(message -> message.publishedAtMicros() < next.orElse(Long.MAX_VALUE))
             .toList();
     messagesRead += page.size();
     return new TopicState(
         page,
-        receipts.keySet().stream()
-            .filter(each -> topic.equals(receipts.get(each)) && each.expiresAtMicros() > now)
-            .toList(),
         cursors.entrySet().stream()
             .filter(each -> each.getKey().contains(topic))
             .map(Map.Entry::getValue)
@@ -115,12 +103,7 @@ final class SimulatedStore {
 
       @Override
       public CompletableFuture<TopicState> read(Topic topic, long fromMicros) {
-        return run(() ->
-            page(
-                topic,
-                message ->
-                    message.position().isPresent() && message.publishedAtMicros() >= fromMicros,
-                PAGE));
+        return run(() -> page(topic, message -> message.publishedAtMicros() >= fromMicros, PAGE));
       }
 
       @Override
@@ -140,12 +123,6 @@ final class SimulatedStore {
       @Override
       public CompletableFuture<?> add(Message message, Content content) {
         return run(() -> messages.put(message, content) == null);
-      }
-
-      @Override
-      public CompletableFuture<?> add(Topic topic, Receipt receipt) {
-
-        return run(() -> receipts.put(receipt, topic) == null);
       }
 
       @Override

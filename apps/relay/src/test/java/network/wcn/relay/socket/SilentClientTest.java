@@ -26,6 +26,7 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.relay.TestTokens;
 import network.wcn.relay.delivery.Relay;
+import network.wcn.relay.migration.TopicMigration;
 import network.wcn.relay.protocol.Admission;
 import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.rules.Limits;
@@ -55,7 +56,8 @@ class SilentClientTest {
                 Duration.ZERO,
                 Optional.empty(),
                 new Random(1)),
-            new NetworkStore(records, clock, Runnable::run, Metrics.none()),
+            new NetworkStore(
+                records, new TopicMigration(records), clock, Runnable::run, Metrics.none()),
             (_, _) -> {},
             clock,
             Ticker.system());

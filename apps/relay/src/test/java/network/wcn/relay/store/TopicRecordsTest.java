@@ -1,8 +1,6 @@
 package network.wcn.relay.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -17,6 +15,7 @@ import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.port.metrics.Metrics;
+import network.wcn.relay.migration.TopicMigration;
 import network.wcn.relay.rules.ClientId;
 import network.wcn.relay.rules.Content;
 import network.wcn.relay.rules.Cursor;
@@ -33,23 +32,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Formats 1 and 2 as they are stored. Later releases must read these bytes. */
+/** Format 2 as it is stored. Later releases must read these bytes. */
 class TopicRecordsTest {
   private static final Topic TOPIC = new Topic("a".repeat(64));
   private static final ClientId APP = new ClientId(Bytes.fromHex("11".repeat(32)));
   private static final ClientId WALLET = new ClientId(Bytes.fromHex("22".repeat(32)));
-  private static final ClientId OTHER = new ClientId(Bytes.fromHex("33".repeat(32)));
   private static final Content CONTENT = new Content(Bytes.utf8("hi"), 1108, Bytes.utf8("j"));
-  private static final Message MESSAGE =
-      new Message(
-          TOPIC,
-          new MessageId(Bytes.fromHex("44".repeat(32))),
-          APP,
-          0x100,
-          0x200,
-          3,
-          Optional.of(CONTENT),
-          Optional.empty());
   private static final Route ROUTE =
       new Route(
           WALLET,
@@ -57,25 +45,15 @@ class TopicRecordsTest {
               Bytes.fromHex("00000000000000000000ffff7f0000011f90"),
               Bytes.fromHex("55".repeat(32))),
           0x80,
-          OptionalLong.empty());
-  private static final Map<String, String> STORED =
-      Map.of(
-          "00000000000002006d" + "44".repeat(32) + "11".repeat(32),
-          "0000000000000100" + "00000003" + "00000454" + "00000001" + "6a" + "6869",
-          "000000000727100061" + "44".repeat(32) + "33".repeat(32),
-          "",
-          "7fffffffffffffff72"
-              + "00000000000000000000ffff7f0000011f90"
-              + "00".repeat(14)
-              + "22".repeat(32),
-          "0000000000000080" + "55".repeat(32));
+          0);
 
   private final WcnClient client = new InMemoryNetwork().connect();
   private final Records records = client.namespace(Namespace.parse("0x" + "01".repeat(20) + "/0"));
   private final Bytes key = Bytes.utf8("relay/1/" + TOPIC.hex());
-  private long nowMicros = 0x100;
+  private final long nowMicros = 0x100;
   private final NetworkStore store =
-      new NetworkStore(records, () -> nowMicros, Runnable::run, Metrics.none());
+      new NetworkStore(
+          records, new TopicMigration(records), () -> nowMicros, Runnable::run, Metrics.none());
 
   @AfterEach
   void close() {
@@ -87,21 +65,17 @@ class TopicRecordsTest {
   }
 
   @Test
-  void readsFormat1AndPassesWhatItDoesNotKnow() {
-    STORED.forEach(this::put);
+  void aReadPassesWhatItDoesNotKnow() {
+    store.add(TOPIC, ROUTE).join();
     put("ff".repeat(74), "00");
     put("00000000000003006d" + "66".repeat(64), "00");
+    put("40000000000003006d" + "66".repeat(64), "00");
     put("7fffffffffffffff72" + "66".repeat(64), "00");
     put("7fffffffffffffff7a" + "66".repeat(64), "00");
 
     TopicState state = store.read(TOPIC).join();
-    assertEquals(List.of(MESSAGE), state.messages());
-    assertTrue(state.isWaitingFor(MESSAGE, WALLET));
-    assertFalse(state.isWaitingFor(MESSAGE, OTHER));
+    assertEquals(List.of(), state.messages());
     assertEquals(List.of(ROUTE), state.routes());
-
-    nowMicros = 0x201;
-    assertEquals(List.of(), store.read(TOPIC).join().messages());
   }
 
   @Test
@@ -109,14 +83,14 @@ class TopicRecordsTest {
     Message message =
         new Message(
             TOPIC,
-            MessageId.beginningWith(MESSAGE.id().hash()),
+            MessageId.beginningWith(Bytes.fromHex("44".repeat(32))),
             APP,
             0x100,
             0x100 + 30_000_000,
             3,
             Optional.of(CONTENT),
-            Optional.of(new Position(5, 6)));
-    Route route = new Route(WALLET, ROUTE.relay(), 0x80, OptionalLong.of(0x70));
+            new Position(5, 6));
+    Route route = new Route(WALLET, ROUTE.relay(), 0x80, 0x70);
     Cursor cursor =
         new Cursor(
             WALLET,
@@ -156,27 +130,19 @@ class TopicRecordsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1_001, 16_384, 16_385})
-  void aContentIsFoundAgainInBothFormats(int size) {
+  void aContentIsFoundAgain(int size) {
     Content content = new Content(Bytes.utf8("x".repeat(size)), 1, Bytes.empty());
     Message message =
         Message.of(new Publication(TOPIC, content, 2_592_000), APP, nowMicros, new Position(1, 0));
-    Message old =
-        new Message(
-            TOPIC, MESSAGE.id(), APP, 0x100, 0x200, size, Optional.empty(), Optional.empty());
 
     store.add(message, content).join();
-    records.set(
-        key.concat(TopicRecords.field(old)),
-        Bytes.fromHex("0000000100000000" + "78".repeat(size)),
-        Duration.ofHours(1));
 
     assertEquals(Optional.of(content), store.content(message.withoutContent()).join());
-    assertEquals(Optional.of(content), store.content(old).join());
   }
 
   @Test
   void everyPageOfALongTopicHasItsRoutes() {
-    STORED.forEach(this::put);
+    store.add(TOPIC, ROUTE).join();
     for (int n = 0; n < 300; n++) {
       store
           .add(
@@ -190,7 +156,7 @@ class TopicRecordsTest {
 
     assertEquals(OptionalLong.empty(), last.nextMicros());
     assertEquals(
-        301,
+        300,
         Stream.of(first, second, last)
             .flatMap(page -> page.messages().stream())
             .distinct()

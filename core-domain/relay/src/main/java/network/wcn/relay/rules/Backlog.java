@@ -68,12 +68,12 @@ public final class Backlog implements TopicScan {
       }
       if (!cursor.covers(message) && page.isWaitingFor(message, cursor.client())) {
         addWaiting(message);
-      } else if (message.position().isPresent() && message.publishedAtMicros() < stopMicros) {
+      } else if (message.publishedAtMicros() < stopMicros) {
         skippedCount += message.publishedAtMicros() < cursor.untilMicros() ? 0 : 1;
         skippedUntilMicros = message.publishedAtMicros() + 1;
         skippedExpireAtMicros = Math.max(skippedExpireAtMicros, message.expiresAtMicros());
       }
-      message.position().ifPresent(at -> highestNumbers.merge(at.stream(), at.number(), Math::max));
+      highestNumbers.merge(message.position().stream(), message.position().number(), Math::max);
     }
   }
 
@@ -83,7 +83,7 @@ public final class Backlog implements TopicScan {
       end = End.FULL;
     } else if (mayFollowGap(message)) {
       end = End.GAP;
-      gap = message.position();
+      gap = Optional.of(message.position());
     } else {
       waiting.putIfAbsent(message.id().pushId(), message);
     }
@@ -94,12 +94,10 @@ public final class Backlog implements TopicScan {
    * of two messages written during it, it may see only the second. The next read sees both.
    */
   private boolean mayFollowGap(Message message) {
+    Position at = message.position();
     return !message.isPublishedBefore(beganAtMicros)
-        && message
-            .position()
-            .filter(at -> !earlierGaps.contains(at))
-            .filter(at -> at.number() > highestNumbers.getOrDefault(at.stream(), -1) + 1)
-            .isPresent();
+        && !earlierGaps.contains(at)
+        && at.number() > highestNumbers.getOrDefault(at.stream(), -1) + 1;
   }
 
   @Override

@@ -13,8 +13,7 @@ import java.util.stream.Stream;
  * <p>A cursor only advances, and any two cursors of a client can be merged. If entries are dropped
  * to bound its size, their messages are at worst delivered again.
  *
- * @param untilMicros all messages before this time have been delivered, except those from 0.4.0
- *     relays
+ * @param untilMicros all messages before this time have been delivered
  * @param spans the later messages that the client has received
  * @param recent the most recently received messages, oldest first, for detecting duplicates
  * @param expiresAtMicros when all of these messages have expired
@@ -54,8 +53,7 @@ public record Cursor(
    */
   public boolean covers(Message message) {
     return !message.publisher().equals(client)
-        && ((message.position().isPresent() && message.publishedAtMicros() < untilMicros)
-            || lists(message));
+        && (message.publishedAtMicros() < untilMicros || lists(message));
   }
 
   /**
@@ -69,10 +67,7 @@ public record Cursor(
         return true;
       }
     }
-    return message
-        .position()
-        .filter(position -> spans.stream().anyMatch(span -> span.contains(position)))
-        .isPresent();
+    return spans.stream().anyMatch(span -> span.contains(message.position()));
   }
 
   public boolean lists(MessageId id) {
@@ -82,14 +77,12 @@ public record Cursor(
 
   /** Returns the cursor after the client has received a message. */
   public Cursor with(Message message) {
-    long until = message.receiptOf(client).expiresAtMicros();
+    long until = message.repeatableUntilMicros();
     List<Recent> latest = new ArrayList<>(last(recent, MAX_RECENT - 1));
     latest.add(new Recent(message.id().pushId(), until));
     List<Span> all = new ArrayList<>(spans);
-    message
-        .position()
-        .ifPresent(at ->
-            all.add(new Span(at.stream(), at.number(), at.number(), message.publishedAtMicros())));
+    Position at = message.position();
+    all.add(new Span(at.stream(), at.number(), at.number(), message.publishedAtMicros()));
     return new Cursor(
         client, untilMicros, joined(all, untilMicros), latest, Math.max(expiresAtMicros, until));
   }

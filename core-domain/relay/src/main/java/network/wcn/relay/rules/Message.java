@@ -8,7 +8,6 @@ import java.util.Optional;
  * @param sizeBytes the size of the content
  * @param inline the content, if it is loaded. A large content is a separate record, so that reading
  *     a topic stays cheap.
- * @param position empty if a 0.4.0 relay stored the message
  */
 public record Message(
     Topic topic,
@@ -18,7 +17,7 @@ public record Message(
     long expiresAtMicros,
     int sizeBytes,
     Optional<Content> inline,
-    Optional<Position> position) {
+    Position position) {
   public static final int MAX_INLINE_BYTES = 16 << 10;
 
   /** The largest content with which a wake-up still fits into one packet. */
@@ -36,8 +35,8 @@ public record Message(
   static final long SETTLING_MICROS = MAX_WRITE_MICROS + MAX_CLOCK_SKEW_MICROS;
 
   /**
-   * How long a receipt outlives its message. This covers the minute for which the SDKs retry an
-   * unanswered publish.
+   * How long after its expiry a message is recognized if it is published again. This covers the
+   * minute for which the SDKs retry an unanswered publish.
    */
   private static final long REPEAT_WINDOW_MICROS = 120_000_000L;
 
@@ -52,8 +51,8 @@ public record Message(
         nowMicros,
         nowMicros + publication.ttlSeconds() * 1_000_000,
         content.sizeBytes(),
-        Optional.of(content).filter(small -> small.sizeBytes() <= MAX_INLINE_BYTES),
-        Optional.of(position));
+        inlineOf(content),
+        position);
   }
 
   /**
@@ -77,22 +76,25 @@ public record Message(
    * from the store.
    */
   public Message withoutContent() {
-    return new Message(
-        topic,
-        id,
-        publisher,
-        publishedAtMicros,
-        expiresAtMicros,
-        sizeBytes,
-        Optional.empty(),
-        position);
+    return withInline(Optional.empty());
   }
 
-  /**
-   * Returns a client's receipt for this message. It outlives the message and any retries of its
-   * publish.
-   */
-  public Receipt receiptOf(ClientId client) {
-    return new Receipt(id, client, expiresAtMicros + REPEAT_WINDOW_MICROS);
+  /** Returns the message as it is stored, which is with its content unless that is large. */
+  public Message withContent(Content content) {
+    return withInline(inlineOf(content));
+  }
+
+  private static Optional<Content> inlineOf(Content content) {
+    return Optional.of(content).filter(small -> small.sizeBytes() <= MAX_INLINE_BYTES);
+  }
+
+  private Message withInline(Optional<Content> content) {
+    return new Message(
+        topic, id, publisher, publishedAtMicros, expiresAtMicros, sizeBytes, content, position);
+  }
+
+  /** Returns until when a publish of the same ID counts as a retry of this message. */
+  long repeatableUntilMicros() {
+    return expiresAtMicros + REPEAT_WINDOW_MICROS;
   }
 }

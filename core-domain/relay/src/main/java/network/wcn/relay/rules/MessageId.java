@@ -8,7 +8,7 @@ import network.wcn.domain.Sha256;
  * Identifies a message by a hash of its topic, publisher and text, so that a retried publish has
  * the same ID.
  *
- * @param hash 32 bytes. Only 0.4.0 relays use the second half, so compare {@link #pushId}s instead.
+ * @param hash 32 bytes, of which only the first half is stored
  */
 public record MessageId(Bytes hash) {
   /**

@@ -19,8 +19,7 @@ public final class Publications implements TopicScan {
   /** Keyed by push ID. May include messages that were received after the last read. */
   private final Map<Long, Message> unreceived = new HashMap<>();
 
-  private TopicState head =
-      new TopicState(List.of(), List.of(), List.of(), List.of(), OptionalLong.empty());
+  private TopicState head = new TopicState(List.of(), List.of(), List.of(), OptionalLong.empty());
   private int count;
   private Optional<Message> latest = Optional.empty();
 
@@ -108,9 +107,7 @@ public final class Publications implements TopicScan {
     ClientId client = route.client();
     boolean mayLackOlderMessages =
         previous.isEmpty() && head.cursorOf(client).untilMicros() < head.receivedUntil(publisher);
-    // A 0.4.0 relay accepts only small contents in a wake-up, and expects larger
-    // ones in separate records.
-    return mayLackOlderMessages || (route.isFromLegacyRelay() && !message.isSmall())
+    return mayLackOlderMessages
         ? WakeUp.toRead(client, message.topic())
         : new WakeUp(
             client,

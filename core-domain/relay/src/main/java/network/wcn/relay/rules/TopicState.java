@@ -2,12 +2,10 @@ package network.wcn.relay.rules;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * One page of a topic as it was read from the network: some messages, and all routes and cursors.
@@ -26,7 +24,6 @@ public final class TopicState {
   private static final int MAX_ROUTES_PER_CLIENT = 4;
 
   private final List<Message> messages;
-  private final Map<Long, Set<ClientId>> receivers = new HashMap<>();
   private final Map<ClientId, Cursor> cursors = new HashMap<>();
   private final List<Route> routes;
   private final OptionalLong nextMicros;
@@ -40,25 +37,15 @@ public final class TopicState {
    * @param nextMicros the timestamp at which the next page starts, or empty if this is the last
    */
   public TopicState(
-      List<Message> messages,
-      List<Receipt> receipts,
-      List<Cursor> cursors,
-      List<Route> routes,
-      OptionalLong nextMicros) {
+      List<Message> messages, List<Cursor> cursors, List<Route> routes, OptionalLong nextMicros) {
     this.messages =
         messages.stream().sorted(Comparator.comparingLong(Message::publishedAtMicros)).toList();
     this.routes = List.copyOf(routes);
     this.nextMicros = nextMicros;
-    routes.forEach(
-        route -> subscribers.merge(route.client(), route.sinceMicros().orElse(0), Math::min));
+    routes.forEach(route -> subscribers.merge(route.client(), route.sinceMicros(), Math::min));
     cursors.stream()
         .sorted(Comparator.comparingLong(Cursor::expiresAtMicros).reversed())
         .forEach(cursor -> this.cursors.merge(cursor.client(), cursor, Cursor::merge));
-    for (Receipt receipt : receipts) {
-      receivers
-          .computeIfAbsent(receipt.message().pushId(), _ -> new HashSet<>())
-          .add(receipt.client());
-    }
   }
 
   /** Returns the messages, oldest first. */
@@ -87,7 +74,7 @@ public final class TopicState {
    * Returns the time before which every message of {@code publisher} has been received by some
    * client.
    */
-  long receivedUntil(ClientId publisher) {
+  public long receivedUntil(ClientId publisher) {
     return cursors.values().stream()
         .filter(cursor -> !cursor.client().equals(publisher))
         .mapToLong(Cursor::untilMicros)
@@ -99,15 +86,13 @@ public final class TopicState {
   public boolean isWaitingFor(Message message, ClientId client) {
     return !message.publisher().equals(client)
         && !cursorOf(client).covers(message)
-        && !receivers.getOrDefault(message.id().pushId(), Set.of()).contains(client)
         && (!message.isPublishedBefore(subscribers.getOrDefault(client, Long.MAX_VALUE))
             || !isReceived(message));
   }
 
   /** Returns whether anybody has received a message. */
   boolean isReceived(Message message) {
-    return receivers.containsKey(message.id().pushId())
-        || cursors.values().stream().anyMatch(cursor -> cursor.covers(message));
+    return cursors.values().stream().anyMatch(cursor -> cursor.covers(message));
   }
 
   /** Returns the subscribers for which a message waits. */
@@ -117,8 +102,7 @@ public final class TopicState {
 
   /** Returns only routes and cursors, for keeping in memory. */
   TopicState head() {
-    return new TopicState(
-        List.of(), List.of(), List.copyOf(cursors.values()), routes, OptionalLong.empty());
+    return new TopicState(List.of(), List.copyOf(cursors.values()), routes, OptionalLong.empty());
   }
 
   /**

@@ -15,7 +15,8 @@ public record WakeUp(ClientId client, Message message, Optional<MessageId> previ
    */
   public static WakeUp toRead(ClientId client, Topic topic) {
     Message none =
-        new Message(topic, MessageId.UNKNOWN, client, 0, 0, 0, Optional.empty(), Optional.empty());
+        new Message(
+            topic, MessageId.UNKNOWN, client, 0, 0, 0, Optional.empty(), new Position(0, 0));
     return new WakeUp(client, none, Optional.of(MessageId.UNKNOWN));
   }
 

@@ -42,16 +42,12 @@ final class Examples {
   }
 
   static Route route(ClientId client) {
-    return new Route(client, new RelayAddress(Bytes.empty(), Bytes.empty()), 0, OptionalLong.of(0));
+    return new Route(client, new RelayAddress(Bytes.empty(), Bytes.empty()), 0, 0);
   }
 
   /** Returns a whole topic to which the app and the wallet are subscribed. */
   static TopicState page(List<Message> messages, Cursor... cursors) {
     return new TopicState(
-        messages,
-        List.of(),
-        List.of(cursors),
-        List.of(route(APP), route(WALLET)),
-        OptionalLong.empty());
+        messages, List.of(cursors), List.of(route(APP), route(WALLET)), OptionalLong.empty());
   }
 }

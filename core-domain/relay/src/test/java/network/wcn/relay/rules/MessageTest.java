@@ -29,12 +29,12 @@ class MessageTest {
   }
 
   @Test
-  void aMessageExpiresAfterItsTtlAndItsReceiptTwoMinutesLater() {
+  void aMessageExpiresAfterItsTtlAndCanBeRetriedForTwoMoreMinutes() {
     Message message = message("text", 7 * SECOND);
 
     assertFalse(message.isExpired(307 * SECOND - 1));
     assertTrue(message.isExpired(307 * SECOND));
-    assertEquals(new Receipt(message.id(), WALLET, 427 * SECOND), message.receiptOf(WALLET));
+    assertEquals(427 * SECOND, message.repeatableUntilMicros());
   }
 
   @Test

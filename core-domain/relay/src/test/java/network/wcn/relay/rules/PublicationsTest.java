@@ -50,7 +50,7 @@ class PublicationsTest {
 
     assertEquals(5 * SECOND, first.publishedAtMicros());
     assertEquals(5 * SECOND + 1, second.publishedAtMicros());
-    assertEquals(Optional.of(new Position(8, 1)), second.position());
+    assertEquals(new Position(8, 1), second.position());
   }
 
   @Test
@@ -69,17 +69,6 @@ class PublicationsTest {
     assertEquals(
         Optional.of(MessageId.UNKNOWN),
         known.wakeUp(route(THIRD), numbered(6), Optional.empty()).previous());
-  }
-
-  @Test
-  void anOldRelayIsToldToReadWhatItCouldNotTakeFromAWakeUp() {
-    Route old = new Route(WALLET, route(WALLET).relay(), 0, OptionalLong.empty());
-
-    assertEquals(
-        numbered(0), known.wakeUp(old, numbered(0), Optional.empty()).shortened().message());
-    assertEquals(
-        WakeUp.toRead(WALLET, TOPIC),
-        known.wakeUp(old, message("x".repeat(1_001), 0), Optional.empty()));
   }
 
   @Test

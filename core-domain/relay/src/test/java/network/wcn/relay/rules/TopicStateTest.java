@@ -24,7 +24,7 @@ class TopicStateTest {
   /** Two messages in a mailbox, and two subscribers. */
   private static final Limits TWO = new Limits(100, 2, 2, 100, 100);
 
-  private final List<Receipt> receipts = new ArrayList<>();
+  private final List<Cursor> cursors = new ArrayList<>();
   private final List<Route> routes = new ArrayList<>();
 
   private static RelayAddress relay(int number) {
@@ -32,12 +32,12 @@ class TopicStateTest {
   }
 
   private Route route(ClientId client, int relay, long atMicros) {
-    routes.add(new Route(client, relay(relay), atMicros, OptionalLong.of(atMicros)));
+    routes.add(new Route(client, relay(relay), atMicros, atMicros));
     return routes.getLast();
   }
 
   private TopicState state() {
-    return new TopicState(List.of(), receipts, List.of(), routes, OptionalLong.empty());
+    return new TopicState(List.of(), cursors, routes, OptionalLong.empty());
   }
 
   @Test
@@ -82,7 +82,7 @@ class TopicStateTest {
     route(THIRD, 1, LATER.publishedAtMicros() + Message.MAX_CLOCK_SKEW_MICROS);
     assertEquals(Set.of(WALLET, THIRD), Set.copyOf(state().subscribersAwaiting(FIRST)));
 
-    receipts.addAll(List.of(FIRST.receiptOf(WALLET), LATER.receiptOf(WALLET)));
+    cursors.add(Cursor.empty(WALLET).with(FIRST).with(LATER));
 
     assertEquals(List.of(), state().subscribersAwaiting(FIRST));
     assertEquals(List.of(THIRD), state().subscribersAwaiting(LATER));

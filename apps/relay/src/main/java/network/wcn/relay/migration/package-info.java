@@ -1,0 +1,5 @@
+/** Converts the records of earlier releases. */
+@NullMarked
+package network.wcn.relay.migration;
+
+import org.jspecify.annotations.NullMarked;
