@@ -112,7 +112,7 @@ final class PullCommand implements Callable<Integer> {
       URI page = options.checked(() -> URI.create("http://" + address + PlanDiscovery.PAGE));
       return PlanDiscovery.votersOn(HttpPage.get(page).parseJson());
     } catch (IOException | IllegalArgumentException e) {
-      throw new CommandException("no wcn server of 0.5.0 or later answers at TCP " + address, e);
+      throw new CommandException("no wcn server answers at TCP " + address, e);
     }
   }
 }

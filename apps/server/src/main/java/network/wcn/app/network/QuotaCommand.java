@@ -5,7 +5,6 @@ import java.util.Optional;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.input.ByteSize;
-import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.plan.SealedPlan;
 import network.wcn.app.network.running.RunningNetwork;
@@ -55,7 +54,6 @@ final class QuotaCommand implements Runnable {
     try (RunningNetwork network = options.connect()) {
       if (maxBytes.isPresent() || maxRate.isPresent()) {
         network.submitUntilDone(observed -> change(observed, maxBytes, maxRate));
-        warnOfUnreportingMachines(network.plan());
       }
       show(network.observe());
     }
@@ -112,15 +110,6 @@ final class QuotaCommand implements Runnable {
                         .formatted(name, options.directory().clientFile(name))
                     : "there is no client %s; the clients are %s"
                         .formatted(name, observed.plan().clients().keySet())));
-  }
-
-  private void warnOfUnreportingMachines(NetworkPlan plan) {
-    if (UsageCommand.ask(plan, options)
-        .filter(page -> page.path("reporting_nodes").equals(page.path("nodes")))
-        .isEmpty()) {
-      options.warn(
-          "some machines are down or run a release before 0.6.0. Those releases do not enforce limits");
-    }
   }
 
   private void show(ObservedNetwork observed) {

@@ -37,6 +37,9 @@ class ReleasedMachineTest {
     ContractView view = ReleasedVoter.view(FIXTURE, directory);
 
     assertThat(SealedPlan.open(view, plan.owner())).contains(plan);
+    assertThat(SealedPlan.isIn(view, plan, plan.owner()))
+        .as("the view lacks the clients' names, so the next command stores them")
+        .isFalse();
   }
 
   /** It holds 13 records of the gateway and the log of one conditional write. */

@@ -64,10 +64,7 @@ public final class LocalEdits {
 
   /** Returns the network's plan with these changes. */
   public NetworkPlan appliedTo(NetworkPlan plan) {
-    // Release 0.5.0 drops all custom settings when it changes the plan. Start from the
-    // local ones, so that this does not count as their removal.
-    Map<OperatorId, CustomSettings> merged = new HashMap<>(base.customSettings());
-    merged.putAll(plan.customSettings());
+    Map<OperatorId, CustomSettings> merged = new HashMap<>(plan.customSettings());
     for (Machine machine : edited.keySet()) {
       OperatorId account = machine.account().id();
       CustomSettings before = base.customSettingsOf(machine);

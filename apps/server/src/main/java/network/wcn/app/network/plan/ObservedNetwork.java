@@ -18,8 +18,8 @@ import network.wcn.wire.onchain.OnChainData;
  * The actual state of a network, as read from its view.
  *
  * <p>The plan is the one sealed in the view. The owner's local plan only adds the names and keys of
- * machines and clients that the view lists but the sealed plan lacks, because release 0.4.0 added
- * them.
+ * machines and clients that the view lists but the sealed plan lacks. A network of release 0.4.0
+ * has no sealed plan, and the first directory to seal one may be outdated.
  *
  * @param operators all operators with a readable entry, including those that are not machines of
  *     the plan
@@ -41,8 +41,7 @@ public record ObservedNetwork(ContractView view, List<NodeOperator> operators, N
         sealed
             .plan
             .withMachines(sealed.machinesWith(local))
-            .withClients(sealed.clientsWith(local))
-            .withSharedNamespace(sealed.plan.sharesNamespace() || local.sharesNamespace()));
+            .withClients(sealed.clientsWith(local)));
   }
 
   /**

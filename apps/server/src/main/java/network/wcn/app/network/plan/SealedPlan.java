@@ -74,6 +74,13 @@ public final class SealedPlan {
     return new Quotas(clients).withLimitsOf(QuotaSettings.in(settings));
   }
 
+  /** Returns whether a view has this plan, and the names of its clients. */
+  public static boolean isIn(ContractView view, NetworkPlan plan, Machine.Account owner) {
+    ContractSettings settings = view.settings();
+    return open(view, owner).equals(Optional.of(plan))
+        && QuotaSettings.appliedTo(settings, quotas(plan, settings)).equals(settings);
+  }
+
   /**
    * Decrypts the plan. Empty if the view has no plan, or one that is encrypted with another key.
    */

@@ -140,7 +140,7 @@ public final class RunningNetwork implements AutoCloseable {
     edits.problems().forEach(warnings);
     submitUntilDone(observed -> {
       NetworkPlan next = edits.appliedTo(change.apply(observed.plan()));
-      return SealedPlan.open(observed.view(), plan.owner()).equals(Optional.of(next))
+      return SealedPlan.isIn(observed.view(), next, plan.owner())
           ? Optional.empty()
           : Optional.of(
               new ContractCall.UpdateSettings(

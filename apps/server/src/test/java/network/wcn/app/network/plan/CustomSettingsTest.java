@@ -105,8 +105,7 @@ class CustomSettingsTest {
   }
 
   @Test
-  void neitherAnInvalidFileNorAChangeByAnOlderReleaseRemovesSettings() throws IOException {
-    network = network.withCustomSettings(Map.of());
+  void anInvalidFileRemovesNoSettings() throws IOException {
     Files.writeString(root.resolve("bob", HOST, "backup.env"), "not a setting");
 
     pull("bob", "new");
