@@ -91,7 +91,7 @@ record Checkout(Path root) {
         .forEach(pom -> names.addAll(find("</parent>\\s*<artifactId>([^<]+)", pom)));
     sources().stream()
         // A migration may name what it has replaced.
-        .filter(file -> !file.getParent().endsWith("migration"))
+        .filter(file -> !file.toString().contains("/migration/"))
         .forEach(file -> names.addAll(find("\"([\\w./-]+)\"", read(file))));
     return names;
   }

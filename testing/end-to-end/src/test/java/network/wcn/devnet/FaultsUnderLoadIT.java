@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.harness.Seeds;
 import network.wcn.tck.process.CommandRun;
@@ -46,8 +47,8 @@ class FaultsUnderLoadIT {
     List<String> load = new ArrayList<>(List.of("bench", "--verify"));
     load.addAll(
         List.of(System.getProperty("wcn.bench", "--callers 2 --duration 60").split(" ", -1)));
-    try (FaultInjector _ =
-        FaultInjector.start(new Devnet(directory), Seeds.first(1), System.out::println)) {
+    Consumer<String> progress = System.out::println;
+    try (FaultInjector _ = FaultInjector.start(new Devnet(directory), Seeds.first(1), progress)) {
       CommandRun run = network.tried(load.toArray(String[]::new));
       System.out.println(run.told());
       assertEquals(ExitStatus.DONE, run.status(), run::told);

@@ -7,6 +7,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.store.Database;
 import network.wcn.gateway.store.Store;
@@ -113,9 +114,13 @@ public final class ReservedKeyMigration implements Store.ReservedKeys {
       return;
     }
     Duration ttl = store.records().maxTtl();
-    from.map(old -> marker.setIfVersion(old.version(), to, ttl))
-        .orElseGet(() -> marker.setIfAbsent(to, ttl))
-        .orElseThrow(ReservedKeyMigration::busy);
+    Optional<RecordVersion> written =
+        from.isPresent()
+            ? marker.setIfVersion(from.get().version(), to, ttl)
+            : marker.setIfAbsent(to, ttl);
+    if (written.isEmpty()) {
+      throw busy();
+    }
   }
 
   private static ErrorReplyException busy() {
