@@ -18,8 +18,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.connection.GatewayProtocol;
-import network.wcn.gateway.migration.ReservedKeyMigration;
 import network.wcn.gateway.store.Store;
+import network.wcn.gateway.upgrade.ReservedKeyMigration;
 
 /** Assembles a gateway. Each command that blocks gets a virtual thread. */
 public final class GatewayServer {

@@ -17,8 +17,8 @@ import network.wcn.domain.record.TimeToLive;
 import network.wcn.gateway.command.Accounts;
 import network.wcn.gateway.command.Scripts;
 import network.wcn.gateway.connection.ConnectionLimits;
-import network.wcn.gateway.migration.RemovedSettings;
 import network.wcn.gateway.store.Store;
+import network.wcn.gateway.upgrade.RemovedSettings;
 
 /**
  * The settings of a gateway.

@@ -44,7 +44,7 @@ class WithoutAtomicKeysTest {
       })
   void whatNeedsAtomicKeysIsRefusedWithTheRemedy(String request) {
     assertEquals(":1", client.call("HSET h f 1"));
-    assertThat(client.call(request)).startsWith("-NOPERM ").contains("finalize release 0.7.0");
+    assertThat(client.call(request)).startsWith("-NOPERM ").contains("finalize the network");
     assertEquals("*[$f $1]", client.call("HGETALL h"));
   }
 

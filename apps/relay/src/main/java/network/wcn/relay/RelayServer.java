@@ -27,11 +27,11 @@ import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.relay.delivery.Notifier;
 import network.wcn.relay.delivery.Relay;
-import network.wcn.relay.migration.TopicMigration;
 import network.wcn.relay.push.PushServer;
 import network.wcn.relay.rules.Budgets;
 import network.wcn.relay.socket.RelayProtocol;
 import network.wcn.relay.store.NetworkStore;
+import network.wcn.relay.upgrade.TopicMigration;
 import network.wcn.relay.wake.WakeUpPort;
 
 /**

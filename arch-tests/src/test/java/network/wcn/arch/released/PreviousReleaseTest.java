@@ -42,7 +42,11 @@ class PreviousReleaseTest {
 
   /** What those docs show and this release has removed. The changelog gives the upgrade steps. */
   private static final Set<String> DELIBERATE_BREAKS =
-      Set.of("GATEWAY_LEGACY_ERROR_CODES", "GATEWAY_SEPARATE_TYPES");
+      Set.of(
+          "GATEWAY_LEGACY_ERROR_CODES",
+          "GATEWAY_SEPARATE_TYPES",
+          "wcn_db_maps_to_sweep",
+          "wcn_db_swept_fields");
 
   @TempDir private static Path directory;
 

@@ -62,7 +62,7 @@ public enum Unsupported {
       "a script can use only one key", "choose a library or mode that keeps its state in one key"),
   NO_ATOMIC_KEYS(
       "this network can change only one string or one hash field atomically",
-      "finalize release 0.7.0, see docs/use/atomic-keys.md"),
+      "finalize the network, see docs/use/atomic-keys.md"),
   KEY_SIZE("too much of a key is used in one atomic step", "use fewer or smaller fields at once"),
   SCRIPT_FEATURE("the gateway's Lua lacks this feature", "see docs/use/redis-scripts.md#lua"),
   SCRIPT_LIMIT("a script reached a limit", "see docs/use/redis-scripts.md#limits"),

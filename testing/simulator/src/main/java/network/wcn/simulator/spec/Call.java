@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param earliestMillis the earliest Unix time at which the call may judge what has expired
  * @param latestMillis the latest such time
  * @param clockReadings the Unix times, in milliseconds, from which its TTLs may count
- * @param mayCapFieldTtls whether the client did not know that TTLs are stored in headers
+ * @param mayCapFieldTtls whether the client did not know of native mode
  */
 public record Call(
     List<List<String>> commands,

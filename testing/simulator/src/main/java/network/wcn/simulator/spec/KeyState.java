@@ -65,10 +65,10 @@ public record KeyState(KeyType type, SortedMap<String, Entry> entries, long expi
   }
 
   /**
-   * Returns this state with the gateway's difference from Redis until 0.8.0 is finalized: the
-   * hash's TTL replaces a field's TTL that is at least as long.
+   * Returns this state with the gateway's difference from Redis in compatible mode: the hash's TTL
+   * replaces a field's TTL that is at least as long.
    *
-   * @see "docs/reference/compatibility.md#networks-finalized-at-070"
+   * @see "docs/reference/redis-commands.md#without-atomic-keys"
    */
   public KeyState withoutLongerFieldTtls() {
     SortedMap<String, Entry> capped = new TreeMap<>(entries);

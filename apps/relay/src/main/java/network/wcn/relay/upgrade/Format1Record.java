@@ -1,4 +1,4 @@
-package network.wcn.relay.migration;
+package network.wcn.relay.upgrade;
 
 import java.nio.ByteBuffer;
 import network.wcn.domain.Bytes;

@@ -1,4 +1,4 @@
-package network.wcn.relay.migration;
+package network.wcn.relay.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package network.wcn.relay.migration;
+package network.wcn.relay.upgrade;
 
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,5 +1,5 @@
 /** Converts the records of earlier releases. */
 @NullMarked
-package network.wcn.relay.migration;
+package network.wcn.relay.upgrade;
 
 import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,4 @@
-package network.wcn.gateway.migration;
+package network.wcn.gateway.upgrade;
 
 import network.wcn.app.base.environment.Environment;
 
