@@ -90,8 +90,8 @@ record Checkout(Path root) {
         .map(module -> read(module.resolve("pom.xml")))
         .forEach(pom -> names.addAll(find("</parent>\\s*<artifactId>([^<]+)", pom)));
     sources().stream()
-        // A migration may name what it has replaced.
-        .filter(file -> !file.toString().contains("/migration/"))
+        // A conversion may name what it has replaced.
+        .filter(file -> !file.toString().contains("/upgrade/"))
         .forEach(file -> names.addAll(find("\"([\\w./-]+)\"", read(file))));
     return names;
   }
