@@ -65,6 +65,7 @@ public final class NodeRights {
     boolean isPartOfRead =
         switch (ReplicaMessages.fromWire(request).orElse(null)) {
           case ReplicaRequest.Read unused -> true;
+          case ReplicaRequest.ReadPage unused -> true;
           case ReplicaRequest.ReadKey unused -> true;
           case ReplicaRequest.ListKeys unused -> true;
           case ReplicaRequest.Repair unused -> true;

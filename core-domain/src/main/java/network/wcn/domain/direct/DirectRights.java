@@ -143,6 +143,12 @@ public final class DirectRights {
     if (RequestLimits.checkSize(read).isPresent()) {
       return new Verdict.Refuse(DirectRefusal.LIMITS);
     }
+    if (request.trailer().orElse(null) instanceof RequestTrailer.Page page
+        && read instanceof Operation.MapRead) {
+      return page.viewUnixMillis().isEmpty()
+          ? new Verdict.Serve(slot, request)
+          : new Verdict.Refuse(DirectRefusal.READ_TIME);
+    }
     Optional<RequestTrailer.Read> metadata =
         metadataWantedBy(request)
             .filter(requested ->
@@ -150,16 +156,10 @@ public final class DirectRights {
     if (metadata.isEmpty()) {
       return new Verdict.Refuse(DirectRefusal.READ_TIME);
     }
-    RequestTrailer.Read requested = metadata.get();
-    boolean isScopeAllowed =
-        switch (read) {
-          case Operation.RecordRead unused -> requested.scope() != RequestTrailer.Scope.RETAINED;
-          case Operation.HCard unused -> requested.scope() == RequestTrailer.Scope.COUNT;
-          case Operation.HScan unused -> !requested.scope().showsExpiredValues();
-        };
-    return isScopeAllowed
-        ? new Verdict.Serve(slot, request)
-        : new Verdict.Refuse(DirectRefusal.SCOPE);
+    // A count without a digest is not bounded.
+    return read instanceof Operation.HCard
+        ? new Verdict.Refuse(DirectRefusal.SCOPE)
+        : new Verdict.Serve(slot, request);
   }
 
   private static Optional<RequestTrailer.Read> metadataWantedBy(StorageRequest request) {
@@ -177,8 +177,7 @@ public final class DirectRights {
    * Returns whether the response to a served request must be checked with {@link #refusalOfAnswer}.
    */
   public static boolean mayRevealExpiredValue(StorageRequest request) {
-    return request.operation() instanceof Operation.MapRead
-        || (request.operation() instanceof Operation.RecordRead read
+    return (request.operation() instanceof Operation.RecordRead read
             && read.recordKey() instanceof RecordKey.Field)
         || asksForExpiredValue(request);
   }
@@ -195,16 +194,15 @@ public final class DirectRights {
   /** Returns why the client may not see the replica's {@code response}, or empty if it may. */
   public static Optional<DirectRefusal> refusalOfAnswer(
       StorageRequest request, StorageResponse response) {
-    ReplicaReply reply = new ReplicaReply.Answered(response);
-    if (MapState.of(reply.mapHeader()).ttl().isPresent()) {
-      // The answer may have fields of an expired map, and clients before 0.8.0 would not notice.
+    if (!(new ReplicaReply.Answered(response).metadata().orElse(null)
+        instanceof ReplicaMetadata.OfRecord record)) {
+      return Optional.empty();
+    }
+    if (MapState.of(record.mapHeader()).ttl().isPresent()) {
+      // The answer may have a field of an expired map.
       return Optional.of(DirectRefusal.SCOPE);
     }
-    boolean reveals =
-        asksForExpiredValue(request)
-            && reply.withoutMapHeader().metadata().orElse(null)
-                instanceof ReplicaMetadata.OfRecord record
-            && record.hiddenPayload().isPresent();
+    boolean reveals = asksForExpiredValue(request) && record.hiddenPayload().isPresent();
     return reveals ? Optional.of(DirectRefusal.EXPIRED_VALUE) : Optional.empty();
   }
 

@@ -8,7 +8,6 @@ import java.util.Set;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.ModeSwitch;
 import network.wcn.domain.replication.admission.RequestLimits;
@@ -36,7 +35,6 @@ public final class DirectRouting {
   private static final int MAX_FAILURES = 16;
   private static final long PAUSE_NANOS = 1_000_000_000L;
 
-  private final RepairBudget repairs;
   private final NetworkClock clock = new NetworkClock();
   private int readCount;
   private int consecutiveFailures;
@@ -63,13 +61,6 @@ public final class DirectRouting {
   }
 
   /**
-   * Creates the routing state of one client. {@code repairs} limits its background repairs of maps.
-   */
-  public DirectRouting(RepairBudget repairs) {
-    this.repairs = repairs;
-  }
-
-  /**
    * Records the time that a node of {@code operator} reported between {@code sentNanos} and {@code
    * receivedNanos}. Returns false if the round trip was too slow for a useful sample.
    */
@@ -89,8 +80,7 @@ public final class DirectRouting {
       return Optional.empty();
     }
     CoordinationContext context =
-        CoordinationContext.of(
-            view, operation, time.getAsLong(), replicas, () -> ++readCount, repairs);
+        CoordinationContext.of(view, operation, time.getAsLong(), replicas, () -> ++readCount);
     Quorum quorum = context.quorum();
     Set<Integer> ready = new HashSet<>();
     for (int slot : quorum.replicas()) {

@@ -36,4 +36,15 @@ public record Condition(RecordVersion version, Optional<Bytes> valueHash) {
   public boolean holdsOnlyOnce() {
     return !version.isNone() && !equals(UNUSED);
   }
+
+  /**
+   * Returns whether this holds for a live record that has a {@linkplain KeySnapshot#digestOf
+   * digest} as its value.
+   */
+  public boolean holdsFor(Optional<LiveRecord> live) {
+    return live.map(digest ->
+            digest.version().equals(version)
+                && valueHash.stream().allMatch(digest.value()::startsWith))
+        .orElse(version.isNone());
+  }
 }

@@ -39,7 +39,11 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
       boolean isSet,
       Expiration expiration,
       boolean clearsFields,
-      Optional<Expiration> replacedExpiration) {}
+      Optional<Expiration> replacedExpiration) {
+    public boolean changesTtl() {
+      return replacedExpiration.isPresent() || expiration.isExplicit();
+    }
+  }
 
   public KeyChange {
     named = List.copyOf(named);
@@ -80,5 +84,23 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
             edit.isSet || edit.expiration.isExplicit() || edit.replacedExpiration.isPresent())
         .ifPresent(edit -> expirations.add(edit.expiration));
     return expirations.isEmpty() ? Optional.empty() : Optional.of(Collections.max(expirations));
+  }
+
+  /** Returns the latest default TTL that the map or one of its fields gets. */
+  public Optional<Expiration> defaultTtl() {
+    Optional<Expiration> latest = header.map(HeaderEdit::expiration).filter(Expiration::isDefault);
+    // Index 0 is the single record.
+    for (Optional<Edit> edit : named.subList(1, named.size())) {
+      Expiration wanted =
+          switch (edit.orElse(null)) {
+            case Put put -> put.expiration;
+            case Expire change -> change.expiration;
+            case null, default -> Expiration.NEVER;
+          };
+      if (wanted.isDefault() && latest.stream().allMatch(wanted::isAfter)) {
+        latest = Optional.of(wanted);
+      }
+    }
+    return latest;
   }
 }

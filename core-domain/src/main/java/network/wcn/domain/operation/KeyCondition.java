@@ -32,19 +32,9 @@ public record KeyCondition(
     return new KeyCondition(selection, fingerprint, includesVersions, seen.unixMillis());
   }
 
-  /**
-   * Returns whether this holds at {@code nowUnixMillis}.
-   *
-   * @param digests a snapshot with digests as its values, and all records that were live at either
-   *     time
-   */
-  public boolean holdsFor(KeySnapshot digests, long nowUnixMillis) {
-    return matches(digests.at(unixMillis))
-        && matches(digests.at(Math.max(unixMillis, nowUnixMillis)));
-  }
-
-  private boolean matches(KeySnapshot digests) {
+  /** Returns whether this holds for a snapshot with digests as its values. */
+  public boolean holdsFor(KeySnapshot digests) {
     UnaryOperator<Bytes> compared = digest -> selection.hasValues() ? digest : Bytes.empty();
-    return digests.fingerprint(compared, includesVersions) == fingerprint;
+    return InheritedTtls.markedIn(digests).fingerprint(compared, includesVersions) == fingerprint;
   }
 }

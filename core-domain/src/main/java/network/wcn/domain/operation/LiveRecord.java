@@ -3,6 +3,8 @@ package network.wcn.domain.operation;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 
@@ -21,5 +23,14 @@ public record LiveRecord(Bytes value, Expiration expiration, RecordVersion versi
     }
     return Optional.of(
         new LiveRecord(stored.payload(), stored.header().expiration(), stored.header().version()));
+  }
+
+  /** Returns what a plain read returns of a record. A single one has {@link MapState#NONE}. */
+  public static Optional<LiveRecord> of(StoredRecord stored, MapState map, long nowUnixMillis) {
+    RecordHeader header = stored.header();
+    return map.shows(header, nowUnixMillis)
+        ? Optional.of(
+            new LiveRecord(stored.payload(), map.plainExpirationOf(header), header.version()))
+        : Optional.empty();
   }
 }

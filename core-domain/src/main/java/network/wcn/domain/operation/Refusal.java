@@ -33,6 +33,12 @@ public record Refusal(Code code, Optional<String> message) {
     DISK_FULL("the database's disk is full; delete records or add disk space"),
     /** A database lacks the shard, and is rebuilding it from the other replicas. */
     REFILLING(NETWORK_PREFIX + "refilling"),
+    /** A database lacks the value whose TTL it was asked to change, and has stored nothing. */
+    LACKS_VALUE(NETWORK_PREFIX + "the replica has missed the value"),
+    /** In compatible mode, all replicas have answered, and no majority agrees. */
+    NO_MAJORITY(
+        NETWORK_PREFIX
+            + "no majority of the replicas has the same record; if this persists, write or delete it again"),
     /** A node was asked to forward a call, and could not reach the replica. */
     NO_ROUTE(NETWORK_PREFIX + "no route to the replica"),
     /** A node may not use its database yet. */

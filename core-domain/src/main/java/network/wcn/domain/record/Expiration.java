@@ -111,4 +111,14 @@ public record Expiration(long unixSeconds) implements Comparable<Expiration> {
   public String toString() {
     return Long.toUnsignedString(unixSeconds());
   }
+
+  /** Like {@link #isPast}, to the millisecond. */
+  public boolean isPastAtMillis(long nowUnixMillis) {
+    return isPast(Math.ceilDiv(nowUnixMillis, 1_000)) && unixMillis() <= nowUnixMillis;
+  }
+
+  /** Returns whether this ends after {@code other}, to the millisecond. */
+  public boolean isAfter(Expiration other) {
+    return equals(other) ? unixMillis() > other.unixMillis() : compareTo(other) > 0;
+  }
 }

@@ -32,8 +32,7 @@ public record GcCutoff(long expirySeconds, long tombstoneSeconds) {
       return Retention.Verdict.KEEP;
     }
     Retention.Verdict verdict = Retention.STANDARD.verdictOn(header, expirySeconds);
-    if (verdict != Retention.Verdict.REMOVE
-        || OldValues.isPastTombstoneTtl(header.version(), tombstoneSeconds)) {
+    if (verdict != Retention.Verdict.REMOVE || Retention.isDayOld(header, tombstoneSeconds)) {
       return verdict;
     }
     return header.kind() == PayloadKind.VALUE

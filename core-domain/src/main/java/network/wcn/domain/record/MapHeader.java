@@ -101,7 +101,7 @@ public record MapHeader(
 
   /** Returns {@code field} after the map's delete. */
   public StoredRecord appliedTo(StoredRecord field) {
-    return hides(field.header()) ? field.merge(StoredRecord.tombstone(clearedAt)) : field;
+    return hides(field.header()) ? StoredRecord.tombstone(clearedAt) : field;
   }
 
   /**

@@ -45,11 +45,6 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
     return ttl.isPresent() && ttl.get().hasPassed(nowUnixMillis);
   }
 
-  /** Returns whether a field has expired with the map, given what a read returns of it. */
-  public boolean hasExpiredField(RecordVersion version, Expiration stored, long nowUnixMillis) {
-    return hasExpired(nowUnixMillis) && ttl.orElseThrow().appliesTo(version, stored);
-  }
-
   /** Returns this state, or {@link #expired} once the map's TTL has passed. */
   public MapState at(long nowUnixMillis) {
     return hasExpired(nowUnixMillis) ? expired() : this;
@@ -63,14 +58,12 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
   public MapState expired() {
 
     return new MapState(
-        new MapHeader(/* isSet= */ false, Expiration.NEVER, ttl.orElseThrow().covers()),
+        new MapHeader(
+            /* isSet= */ false,
+            Expiration.NEVER,
+            ttl.orElseThrow().covers().max(header.clearedAt())),
         Optional.empty(),
         Purge.PENDING);
-  }
-
-  /** Returns the highest version of a value to which this state applies. */
-  public RecordVersion versionFloor() {
-    return ttl.map(HeaderTtl::covers).orElseGet(header::clearedAt);
   }
 
   /** Returns the Unix second from which this state hides stored fields, if it ever does. */
@@ -80,18 +73,38 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
         : ttl.stream().mapToLong(each -> each.expiration().unixSeconds()).findAny();
   }
 
-  /**
-   * Returns the header for a {@link FieldFilter}, given the TTL that a client has seen on the map.
-   */
-  public MapHeader scanHeader(Expiration seen) {
-    Expiration copied =
-        ttl.map(own -> own.hasCopies() ? own.expiration() : Expiration.NEVER).orElse(seen);
-    return new MapHeader(/* isSet= */ false, copied, header.clearedAt());
+  /** Returns when a stored value stops being visible, unless a delete of the map hides it. */
+  public Expiration endOf(RecordHeader field) {
+    return ttl.isPresent()
+            && ttl.get().appliesTo(field)
+            && field.expiration().isAfter(ttl.get().expiration())
+        ? ttl.get().expiration()
+        : field.expiration();
   }
 
-  /** Returns the header that clients get. */
+  /** Returns whether a stored field is visible. */
+  public boolean shows(RecordHeader field, long nowUnixMillis) {
+    return field.kind() == PayloadKind.VALUE
+        && !header.hides(field)
+        && !endOf(field).isPastAtMillis(nowUnixMillis);
+  }
+
+  /** Returns the expiration that a plain read reports. */
+  public Expiration plainExpirationOf(RecordHeader field) {
+    return ttl.isPresent() ? ttl.get().effective(field) : field.expiration();
+  }
+
+  /** Returns the expiration that an atomic read reports. */
+  public Expiration atomicExpirationOf(RecordHeader field) {
+    return ttl.isPresent() ? ttl.get().ownOrInherited(field) : field.expiration();
+  }
+
+  /** Returns the header that clients get. They see a default TTL only on the fields. */
   public MapHeader forClients() {
-    return MapHeader.forClients(header.isSet(), header.expiration(), ttl.isPresent());
+    return MapHeader.forClients(
+        header.isSet(),
+        header.expiration(),
+        ttl.filter(own -> own.expiration().isExplicit()).isPresent());
   }
 
   /**

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import network.wcn.domain.Bytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,21 +73,13 @@ public final class MergeBatch<K> {
     if (StoredRecord.leavesUnchanged(header, incoming.header())) {
       return false;
     }
-    if (needsPayload(header, incoming.header())) {
+    if (StoredRecord.needsPayload(header, incoming.header())) {
       // The record may have been deleted since its header was read.
       Optional<StoredRecord> row = stored.read(key);
       slot.row = row.orElse(null);
       return slot.put(row.map(existing -> existing.merge(incoming)).orElse(incoming));
     }
-    return slot.put(new StoredRecord(header, Bytes.empty()).merge(incoming));
-  }
-
-  /**
-   * Returns false if the stored record has no payload, or if that payload loses the merge anyway.
-   */
-  private static boolean needsPayload(RecordHeader stored, RecordHeader incoming) {
-    return stored.kind() == PayloadKind.VALUE
-        && stored.choosePayload(incoming) != PayloadChoice.INCOMING;
+    return slot.put(StoredRecord.of(header).merge(incoming));
   }
 
   /** Returns how many records the batch has changed. */

@@ -2,16 +2,13 @@ package network.wcn.domain.record;
 
 import java.util.List;
 
-/**
- * Whether a stored record has a value, a tombstone, or neither. If two payloads have the same
- * version, the later constant wins, so a tombstone wins over a value.
- */
+/** Whether a record has a value, a tombstone, or neither. */
 public enum PayloadKind {
-  /** Nothing was ever written; only the expiration register is set. */
+  /** The record is a TTL change without its value. */
   NONE(0),
   /** A value. */
   VALUE(1),
-  /** The record was deleted. */
+  /** The record was deleted, or its value has expired. */
   TOMBSTONE(2);
 
   /** Each kind at the index that is its {@link #code}. */

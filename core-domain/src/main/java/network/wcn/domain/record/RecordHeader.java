@@ -1,24 +1,36 @@
 package network.wcn.domain.record;
 
+import java.util.Comparator;
+
 /**
  * The metadata of a stored record: its kind, expiration and versions.
  *
- * <p>A record consists of two last-write-wins registers, the payload and the expiration, each with
- * its own version. A write or delete sets both to the same version. A TTL change sets only the
- * expiration. Therefore {@code expirationVersion >= payloadVersion} always holds.
+ * <p>A write or delete sets both versions to its own. A TTL change keeps the version of the value,
+ * and raises that of the expiration. Of two copies, the one with the higher {@link #RANK} wins as a
+ * whole.
  *
- * @param kind what the payload register holds
- * @param payloadVersion version of the payload register; {@link RecordVersion#NONE} exactly when
- *     {@code kind} is {@link PayloadKind#NONE}
- * @param expiration when the record expires
- * @param expirationVersion version of the expiration register, also the version clients see; never
- *     {@link RecordVersion#NONE}
+ * @param payloadVersion the version of the value or the delete. In a {@linkplain PayloadKind#NONE
+ *     TTL change}, that of the value to which it applies, or {@link RecordVersion#NONE} for any
+ * @param expirationVersion the version of the latest write or TTL change, which clients see
  */
 public record RecordHeader(
     PayloadKind kind,
     RecordVersion payloadVersion,
     Expiration expiration,
     RecordVersion expirationVersion) {
+  /**
+   * Orders copies by the version of the value, and then by that of the TTL. A delete wins over a
+   * value with the same version.
+   */
+  public static final Comparator<RecordHeader> RANK =
+      Comparator.comparing(RecordHeader::valueVersion)
+          .thenComparing(RecordHeader::isDelete)
+          .thenComparing(RecordHeader::version);
+
+  /** Breaks ties, so that all replicas keep the same copy. */
+  static final Comparator<RecordHeader> ORDER =
+      RANK.thenComparing(RecordHeader::expiration, Comparator.reverseOrder())
+          .thenComparing(header -> header.kind == PayloadKind.VALUE);
 
   /**
    * Checks the versions.
@@ -26,9 +38,8 @@ public record RecordHeader(
    * @throws IllegalArgumentException if they contradict each other or the kind
    */
   public RecordHeader {
-    if ((kind == PayloadKind.NONE) != payloadVersion.isNone()) {
-      throw new IllegalArgumentException(
-          "payload version " + payloadVersion + " does not fit a payload of kind " + kind);
+    if (kind != PayloadKind.NONE && payloadVersion.isNone()) {
+      throw new IllegalArgumentException("a record of kind " + kind + " needs a payload version");
     }
     if (expirationVersion.isNone()) {
       throw new IllegalArgumentException("version 0 means nothing was stored");
@@ -44,26 +55,36 @@ public record RecordHeader(
     return expirationVersion;
   }
 
-  /** Returns whether a read at {@code nowUnixSeconds} returns this record. */
+  /**
+   * Returns the version of the value, or of the delete. A tombstone with two versions stands for
+   * {@linkplain #withoutPayload a value without its payload}, whose version is one higher.
+   */
+  public RecordVersion valueVersion() {
+    return kind == PayloadKind.TOMBSTONE && !isDelete() ? payloadVersion.next() : payloadVersion;
+  }
+
+  private boolean isDelete() {
+    return kind == PayloadKind.TOMBSTONE && payloadVersion.equals(expirationVersion);
+  }
+
+  /** Returns whether this is a value that has not expired at {@code nowUnixSeconds}. */
   public boolean isLive(long nowUnixSeconds) {
     return kind == PayloadKind.VALUE && !expiration.isPast(nowUnixSeconds);
   }
 
-  /**
-   * Returns whether a TTL change has set an expiration that is still in the future. If this record
-   * has no value, the change may keep alive a value on replicas that missed it.
-   */
-  public boolean mayExtendValue(long nowUnixSeconds) {
-    return expirationVersion.isAfter(payloadVersion) && !expiration.isPast(nowUnixSeconds);
+  /** Like {@link #isLive}, to the millisecond. */
+  public boolean isLiveAtMillis(long nowUnixMillis) {
+    return isLive(nowUnixMillis / 1_000) && !expiration.isPastAtMillis(nowUnixMillis);
   }
 
-  /**
-   * Returns whether tombstone GC must retain this record at {@code nowUnixSeconds}, so that it
-   * still takes part in merges. That holds if the record is live, or recent enough that it may have
-   * to block a delayed older write.
-   */
-  public boolean isRemembered(long nowUnixSeconds) {
-    return isLive(nowUnixSeconds) || !OldValues.isPastTombstoneTtl(version(), nowUnixSeconds);
+  /** Returns what is left of a value once its payload is dropped: a tombstone of the same rank. */
+  public RecordHeader withoutPayload() {
+    RecordVersion before = new RecordVersion(payloadVersion.micros() - 1);
+    return new RecordHeader(
+        before.isNone() ? PayloadKind.NONE : PayloadKind.TOMBSTONE,
+        before,
+        expiration,
+        expirationVersion);
   }
 
   /**
@@ -71,9 +92,7 @@ public record RecordHeader(
    * collect at different times, so their headers must be compared in this form.
    */
   public RecordHeader withoutExpiredPayload(long nowUnixSeconds) {
-    return kind == PayloadKind.VALUE && expiration.isPast(nowUnixSeconds)
-        ? Retention.withoutPayload(this)
-        : this;
+    return kind == PayloadKind.VALUE && expiration.isPast(nowUnixSeconds) ? withoutPayload() : this;
   }
 
   /** Returns this header with another {@linkplain Expiration#detail detail} of its expiration. */
@@ -81,37 +100,22 @@ public record RecordHeader(
     return new RecordHeader(kind, payloadVersion, expiration.withDetail(detail), expirationVersion);
   }
 
-  /** Decides which payload a merge with {@code incoming} keeps. */
-  PayloadChoice choosePayload(RecordHeader incoming) {
-    int order = payloadVersion.compareTo(incoming.payloadVersion);
-    if (order == 0) {
-      order = kind.compareTo(incoming.kind);
+  /** Returns this header after a TTL change, which applies only to a value. */
+  RecordHeader after(RecordHeader change) {
+    boolean isForThis =
+        change.payloadVersion.isNone() || change.payloadVersion.equals(payloadVersion);
+    if (kind != PayloadKind.VALUE || !isForThis || expirationVersion.isAfter(change.version())) {
+      return this;
     }
-    if (order == 0) {
-      return kind == PayloadKind.VALUE ? PayloadChoice.GREATER : PayloadChoice.STORED;
-    }
-    return order > 0 ? PayloadChoice.STORED : PayloadChoice.INCOMING;
+    RecordHeader changed =
+        new RecordHeader(kind, payloadVersion, change.expiration, change.expirationVersion);
+    return ORDER.compare(changed, this) > 0 ? changed : this;
   }
 
-  /**
-   * Returns whether a merge replaces this header's expiration register with {@code other}'s.
-   *
-   * <p>If the versions are equal, the earlier expiration wins. If the later one won, an empty value
-   * with the version of an expired record would give that record a new expiration, and keep its
-   * payload.
-   */
-  private boolean yieldsExpirationTo(RecordHeader other) {
-    int order = expirationVersion.compareTo(other.expirationVersion);
-    return order < 0 || (order == 0 && expiration.compareTo(other.expiration) > 0);
-  }
-
-  /** Returns the merged header, with the payload register of {@code payloadWinner}. */
-  RecordHeader mergedWith(RecordHeader other, RecordHeader payloadWinner) {
-    RecordHeader newer = yieldsExpirationTo(other) ? other : this;
-    return new RecordHeader(
-        payloadWinner.kind,
-        payloadWinner.payloadVersion,
-        newer.expiration,
-        newer.expirationVersion);
+  /** Returns whether a replica with this record has {@code write} or a later one. */
+  public boolean includes(RecordHeader write) {
+    return write.payloadVersion.isNone()
+        ? after(write).equals(this)
+        : kind != PayloadKind.NONE && RANK.compare(this, write) >= 0;
   }
 }

@@ -32,4 +32,14 @@ public record RecordVersion(long micros) implements Comparable<RecordVersion> {
   public String toString() {
     return Long.toUnsignedString(micros);
   }
+
+  /** Returns the version that follows this one. */
+  public RecordVersion next() {
+    return new RecordVersion(micros + 1);
+  }
+
+  /** Returns the higher of the two versions. */
+  public RecordVersion max(RecordVersion other) {
+    return isAfter(other) ? this : other;
+  }
 }

@@ -32,16 +32,6 @@ public record Retention(long maxTtlSeconds) {
   /** How long a tombstone is kept, counted from its version. */
   public static final long TOMBSTONE_TTL_SECONDS = 86_400;
 
-  /**
-   * The age from which a value counts as an <em>old value</em>.
-   *
-   * <p>A younger value can safely be copied to replicas that lack it: had it been deleted, they
-   * would still have the tombstone. For an old value the tombstone may already be gone, so the
-   * majority decides. The limit is an hour below the tombstone TTL to allow for clock skew and slow
-   * reads.
-   */
-  public static final long OLD_VALUE_AGE_SECONDS = TOMBSTONE_TTL_SECONDS - 3_600;
-
   /** How long an expired value keeps its payload. */
   public static final long PAYLOAD_GRACE_SECONDS = 3_600;
 
@@ -110,7 +100,7 @@ public record Retention(long maxTtlSeconds) {
     if (header.kind() == PayloadKind.VALUE) {
       return verdictOnValue(header, nowUnixSeconds);
     }
-    return header.isRemembered(nowUnixSeconds) ? Verdict.KEEP : Verdict.REMOVE;
+    return isDayOld(header, nowUnixSeconds) ? Verdict.REMOVE : Verdict.KEEP;
   }
 
   private Verdict verdictOnValue(RecordHeader header, long now) {
@@ -124,20 +114,19 @@ public record Retention(long maxTtlSeconds) {
     if (now < expiresAt + PAYLOAD_GRACE_SECONDS) {
       return Verdict.KEEP;
     }
-    return header.isRemembered(now) ? Verdict.DROP_PAYLOAD : Verdict.REMOVE;
+    return isDayOld(header, now) ? Verdict.REMOVE : Verdict.DROP_PAYLOAD;
   }
 
   /**
-   * Returns the header that is left when a value's payload is dropped: a tombstone just older than
-   * the value. It overrides every earlier write, but not the value itself, which another replica
-   * may still hold with a later expiration.
+   * Returns {@link RecordHeader#withoutPayload}, which an engine stores for {@link
+   * Verdict#DROP_PAYLOAD}.
    */
   public static RecordHeader withoutPayload(RecordHeader value) {
-    RecordVersion before = new RecordVersion(value.payloadVersion().micros() - 1);
-    return new RecordHeader(
-        before.isNone() ? PayloadKind.NONE : PayloadKind.TOMBSTONE,
-        before,
-        value.expiration(),
-        value.expirationVersion());
+    return value.withoutPayload();
+  }
+
+  /** Returns whether a record's version is {@link #TOMBSTONE_TTL_SECONDS} old at the given time. */
+  public static boolean isDayOld(RecordHeader header, long unixSeconds) {
+    return header.version().unixSeconds() + TOMBSTONE_TTL_SECONDS <= unixSeconds;
   }
 }

@@ -1,12 +1,14 @@
 package network.wcn.domain.record;
 
+import java.util.Optional;
+import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 
 /**
  * A record as a replica stores it, including expired and deleted ones.
  *
- * <p>{@link #merge} is commutative, associative and idempotent: replicas that saw the same writes
- * hold the same record, even if the writes were reordered or duplicated.
+ * <p>{@link #merge} keeps one of two records whole, so replicas that saw the same writes hold the
+ * same record, even if the writes were reordered or duplicated.
  *
  * @param header everything but the value: kind, expiration and versions
  * @param payload the value; empty unless the header's kind is {@link PayloadKind#VALUE}
@@ -37,10 +39,39 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
         new RecordHeader(PayloadKind.TOMBSTONE, version, expiration, version), Bytes.empty());
   }
 
-  /** Returns the record that a change of the expiration leaves on an empty replica. */
+  /**
+   * Returns a TTL change for whatever value it meets. The reference's coordinators send those, so
+   * their result depends on the order of arrival, and repair then spreads the highest.
+   */
   public static StoredRecord bareExpiration(Expiration expiration, RecordVersion version) {
-    return new StoredRecord(
-        new RecordHeader(PayloadKind.NONE, RecordVersion.NONE, expiration, version), Bytes.empty());
+    return renewal(RecordVersion.NONE, expiration, version);
+  }
+
+  /** Returns a TTL change for the value with {@code valueVersion}, and for no other. */
+  public static StoredRecord renewal(
+      RecordVersion valueVersion, Expiration expiration, RecordVersion version) {
+    return of(new RecordHeader(PayloadKind.NONE, valueVersion, expiration, version));
+  }
+
+  /** Returns a record with an empty payload. */
+  public static StoredRecord of(RecordHeader header) {
+    return new StoredRecord(header, Bytes.empty());
+  }
+
+  /** Returns whether this is a TTL change without its value. */
+  public boolean isTtlChange() {
+    return header.kind() == PayloadKind.NONE;
+  }
+
+  /**
+   * Returns the whole record that a replica stores for this write, or empty if this is the {@link
+   * #renewal} of a value that the replica has missed.
+   */
+  public Optional<StoredRecord> completedBy(Supplier<Optional<StoredRecord>> stored) {
+    if (!isTtlChange() || header.payloadVersion().isNone()) {
+      return Optional.of(this);
+    }
+    return stored.get().map(this::merge).filter(held -> held.header.includes(header));
   }
 
   public boolean isLive(long nowUnixSeconds) {
@@ -52,21 +83,29 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
    * unchanged. Returns false if the payloads would have to be compared.
    */
   public static boolean leavesUnchanged(RecordHeader stored, RecordHeader incoming) {
-    return stored.choosePayload(incoming) == PayloadChoice.STORED
-        && stored.mergedWith(incoming, stored).equals(stored);
+    return !needsPayload(stored, incoming) && of(stored).merge(of(incoming)).header.equals(stored);
+  }
+
+  /** Returns whether a merge has to compare the stored value, or to store it with a new TTL. */
+  static boolean needsPayload(RecordHeader stored, RecordHeader incoming) {
+    return stored.kind() == PayloadKind.VALUE
+        && (incoming.kind() == PayloadKind.NONE
+            ? !stored.after(incoming).equals(stored)
+            : stored.equals(incoming));
   }
 
   /**
-   * Merges two records by keeping the newer payload and the newer expiration. If two values have
-   * the same version, the one with the greater bytes wins.
+   * Returns the record with the higher {@link RecordHeader#RANK}. In a tie, the earlier expiration
+   * wins, and then the greater bytes. If one record is only a TTL change, it is applied to the
+   * other.
    */
   public StoredRecord merge(StoredRecord other) {
-    StoredRecord kept =
-        switch (header.choosePayload(other.header)) {
-          case STORED -> this;
-          case INCOMING -> other;
-          case GREATER -> payload.compareTo(other.payload) >= 0 ? this : other;
-        };
-    return new StoredRecord(header.mergedWith(other.header, kept.header), kept.payload);
+    if (isTtlChange() != other.isTtlChange()) {
+      return isTtlChange()
+          ? other.merge(this)
+          : new StoredRecord(header.after(other.header), payload);
+    }
+    int order = RecordHeader.ORDER.compare(header, other.header);
+    return order > 0 || (order == 0 && payload.compareTo(other.payload) >= 0) ? this : other;
   }
 }

@@ -3,7 +3,6 @@ package network.wcn.domain.repair;
 import java.util.Optional;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.Retention;
-import network.wcn.domain.replica.ReferenceOrigin;
 
 /**
  * The database's side of repair: decides how far GC may go, which node runs the repairs, and when
@@ -31,9 +30,6 @@ public final class DatabaseGc {
   /** How long a check-in is valid. Nodes check in every second. */
   public static final long LEASE_SECONDS = 10;
 
-  /** An outage this long may have cost the records of a {@link ReferenceOrigin} their vote. */
-  private static final long LONG_OUTAGE_SECONDS = RepairHistory.PERIOD_SECONDS / 2;
-
   private GcState state;
   private long generation;
   private Health health = Health.INCOMPLETE;
@@ -48,19 +44,11 @@ public final class DatabaseGc {
   /** For how long the database has received writes without any node checking in. */
   private long secondsWithoutCheckIn;
 
-  /** Whether nodes check in, so that GC has to wait for their repair history. */
-  private boolean hasRepairingNodes;
-
   /** The uptime at which the latest check-in of a connected node expires. */
   private long connectedUntilSeconds = Long.MIN_VALUE;
 
   /** The clock offset at the latest check-in of a connected node. */
   private long connectedClockOffsetSeconds;
-
-  /** The Unix time at which repairs were last possible; at first, the end of the previous run. */
-  private long lastConnectedSeconds;
-
-  private boolean hasNewConnectedCheckIn;
 
   private final MissedShardLog missed = new MissedShardLog(0);
 
@@ -87,7 +75,6 @@ public final class DatabaseGc {
   public DatabaseGc(GcState saved, long generation) {
     this.state = saved;
     this.generation = generation;
-    this.lastConnectedSeconds = saved.clock().unixSeconds() + saved.clock().jumpSeconds();
   }
 
   public GcState state() {
@@ -100,7 +87,11 @@ public final class DatabaseGc {
    * @param newestWriteSeconds see {@link GcClock#newestWrite}
    */
   public GcCutoff tick(
-      long uptimeSeconds, long wallSeconds, long newestWriteSeconds, Health newHealth) {
+      long uptimeSeconds,
+      long wallSeconds,
+      long newestWriteSeconds,
+      Health newHealth,
+      boolean isNative) {
     long elapsed = uptimeSeconds - lastTickUptimeSeconds;
     lastTickUptimeSeconds = uptimeSeconds;
     clockOffsetSeconds = wallSeconds - uptimeSeconds;
@@ -108,13 +99,9 @@ public final class DatabaseGc {
       health = newHealth;
       requestRepair();
     }
-    // Raise the GC horizon, because a rebuild copies from replicas that may have purged more
-    // tombstones. Discard the results of earlier repairs, because the data loss invalidates them.
+    // A data loss invalidates the results of earlier repairs.
     if (health == Health.INCOMPLETE) {
-      state =
-          state
-              .withGcHorizonAtLeast(wallSeconds)
-              .withHistory(state.history().map(RepairHistory::afterLoss));
+      state = state.withHistory(state.history().map(RepairHistory::afterLoss));
     }
     boolean hasRecentWrite = Math.abs(wallSeconds - newestWriteSeconds) <= Retention.LEEWAY_SECONDS;
     // Count the time without a check-in only while writes arrive.
@@ -122,63 +109,16 @@ public final class DatabaseGc {
       // The time in which the process was suspended does not count.
       secondsWithoutCheckIn += Math.min(elapsed, LEASE_SECONDS);
     }
-    if (ReferenceGc.appliesToOwnNodes(secondsWithoutCheckIn)) {
-      hasRepairingNodes = false;
+    boolean hasReferenceNodes = !isNative && ReferenceGc.appliesToOwnNodes(secondsWithoutCheckIn);
+    if (hasReferenceNodes) {
       state = state.withHistory(Optional.empty());
     }
     state = state.advance(elapsed, wallSeconds, hasRecentWrite);
     long expirySeconds = state.clock().expirySeconds(wallSeconds, newestWriteSeconds);
-    // Purge no tombstone until nodes have reported a history.
     GcCutoff cutoff =
-        hasRepairingNodes && state.history().isEmpty()
-            ? new GcCutoff(expirySeconds, 0)
-            : state.cutoffAt(expirySeconds, health == Health.INCOMPLETE);
+        hasReferenceNodes ? GcCutoff.at(expirySeconds) : state.cutoffAt(expirySeconds);
     state = state.after(cutoff);
     return cutoff;
-  }
-
-  /**
-   * Raises the GC horizon because shards arrive from other replicas, which may have purged more
-   * tombstones.
-   */
-  public void onShardsCopied(long wallSeconds) {
-    state = state.withGcHorizonAtLeast(wallSeconds);
-  }
-
-  /**
-   * Raises the GC horizon while some shards are a recent copy from the reference, which may lack
-   * tombstones of any age. If only a peer has a value, a repair then confirms it with a quorum read
-   * before copying it. Call this after each tick.
-   */
-  public void noteOrigin(ReferenceOrigin origin, long wallSeconds) {
-    if (origin.isRecent(wallSeconds)) {
-      state = state.withGcHorizonAtLeast(origin.untilSeconds());
-    }
-  }
-
-  /**
-   * Returns {@code origin} with a full day left if no node runs repairs, as behind nodes of the
-   * reference, or if a long outage has interrupted its day. Otherwise a stale value among the
-   * copied records would miss its vote, and the next repair would spread it. Call this after each
-   * tick.
-   *
-   * <p>An origin that had expired before is renewed only once it is clear that the nodes are not
-   * merely starting.
-   */
-  public ReferenceOrigin renewed(ReferenceOrigin origin, long wallSeconds) {
-    boolean isInterrupted =
-        Math.min(wallSeconds, origin.untilSeconds()) - lastConnectedSeconds >= LONG_OUTAGE_SECONDS;
-    if (hasNewConnectedCheckIn) {
-      hasNewConnectedCheckIn = false;
-      lastConnectedSeconds = wallSeconds;
-    }
-    boolean lacksRepairs =
-        origin.isRecent(wallSeconds)
-            ? state.history().isEmpty()
-            : ReferenceGc.appliesToOwnNodes(secondsWithoutCheckIn);
-    return lacksRepairs || isInterrupted
-        ? origin.with(ReferenceOrigin.of(origin.shards(), wallSeconds), wallSeconds)
-        : origin;
   }
 
   /** Begins a new generation. */
@@ -193,8 +133,6 @@ public final class DatabaseGc {
    */
   public RepairReply.Status checkIn(RepairRequest.CheckIn node, long uptimeSeconds) {
     secondsWithoutCheckIn = 0;
-    hasRepairingNodes = true;
-    hasNewConnectedCheckIn |= node.isConnected();
     missed.addAll(node.missed().reported());
     long clockStepSeconds = Math.abs(clockOffsetSeconds - connectedClockOffsetSeconds);
     // No connected node has checked in lately, so the database may have missed writes.

@@ -15,6 +15,7 @@ import network.wcn.domain.membership.ClusterView;
  * @param shards the shards that the operator holds
  * @param sets the distinct replica sets of these shards
  * @param slots the other operators in these sets
+ * @param isNative the network's mode
  */
 public record Neighbours(
     long keyspaceVersion,
@@ -23,7 +24,8 @@ public record Neighbours(
     int ownSlot,
     ShardSet shards,
     List<ReplicaSet> sets,
-    Set<Integer> slots) {
+    Set<Integer> slots,
+    boolean isNative) {
   /**
    * Finds the peers among the shards of {@code scope}, which is all shards except in simulations.
    */
@@ -33,22 +35,29 @@ public record Neighbours(
         view.migration().isPresent(),
         view.primary(),
         ownSlot,
-        scope);
+        scope,
+        view.releases().isNative());
   }
 
   static Neighbours of(
-      long version, boolean isMigrating, Keyspace keyspace, int ownSlot, ShardSet scope) {
+      long version,
+      boolean isMigrating,
+      Keyspace keyspace,
+      int ownSlot,
+      ShardSet scope,
+      boolean isNative) {
     ShardSet shards = scope.filter(shard -> keyspace.replicas(shard).contains(ownSlot));
     List<ReplicaSet> sets = shards.stream().map(keyspace::replicas).distinct().toList();
     Set<Integer> slots = new TreeSet<>();
     sets.forEach(set -> slots.addAll(set.slots()));
     slots.remove(ownSlot);
-    return new Neighbours(version, isMigrating, keyspace, ownSlot, shards, sets, slots);
+    return new Neighbours(version, isMigrating, keyspace, ownSlot, shards, sets, slots, isNative);
   }
 
   /** Returns whether these are still the neighbours of {@code slot}. */
   public boolean areCurrent(ClusterView view, int slot) {
     return slot == ownSlot
+        && isNative == view.releases().isNative()
         && keyspaceVersion == view.contract().keyspaceVersion()
         && isMigrating == view.migration().isPresent();
   }

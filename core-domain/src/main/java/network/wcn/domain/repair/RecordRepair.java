@@ -3,105 +3,67 @@ package network.wcn.domain.repair;
 import java.util.Optional;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
-import network.wcn.domain.record.OldValues;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * Decides what a replica needs, given its own copy of a record and that of one other replica.
  *
  * @param nowUnixSeconds the time at which both replicas decide what has expired
- * @param gcHorizonSeconds either replica may have purged the tombstones that were a day old at this
- *     time
- * @param hasOrigin whether either replica has recently copied data from the reference, which puts
- *     its GC horizon into the future
+ * @param gcHorizonSeconds all replicas have had the records that were a day old at this time
+ * @param isNative whether the higher copy wins. Otherwise only a majority can tell which is right
  */
-record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean hasOrigin) {
-  /** What a replica needs. */
-  enum Need {
-    NOTHING,
-    /** The replica has missed a write, and has to merge the other copy. */
-    MERGE,
-    /**
-     * The replica lacks an old value. It has either missed the write or purged the value's
-     * tombstone, and only a quorum read can tell which. The same holds if the copies are
-     * {@linkplain ReferenceRecords#areDisputed disputed}, or one has expired and the other has only
-     * its renewal.
-     */
-    VOTE
-  }
-
+record RecordRepair(long nowUnixSeconds, long gcHorizonSeconds, boolean isNative) {
   /**
    * Returns whether a record takes part in the comparison. Live records always do. A deleted or
    * expired record does not if a replica may have purged it, or if it is in a verified namespace,
-   * where it may have lost its signature and cannot be copied.
+   * where it may have lost its signature and cannot be copied. Nor does a TTL change without a
+   * value.
    */
   static boolean isCompared(
       RecordKey key, StoredRecord record, long nowUnixSeconds, long horizonSeconds) {
     return record.isLive(nowUnixSeconds)
         || (!key.namespace().isVerified()
-            && !OldValues.isPastTombstoneTtl(record.header().version(), horizonSeconds));
+            && !record.isTtlChange()
+            && !Retention.isDayOld(record.header(), horizonSeconds));
   }
 
   /**
-   * Returns what the replica that holds {@code own} needs.
-   *
-   * @param ownHorizonSeconds the GC horizon of that replica alone
+   * Returns whether a client would get different answers from the two copies, and a vote has to
+   * decide.
    */
-  Need needOf(
-      RecordKey key, Optional<StoredRecord> own, StoredRecord other, long ownHorizonSeconds) {
-    // As in read repair, do not spread a version so far ahead that no write could exceed it.
-    if (other.header().version().unixSeconds()
-        > nowUnixSeconds + RequestLimits.OF_REPLICATION.maxVersionAheadSeconds()) {
-      return Need.NOTHING;
-    }
-    StoredRecord merged = own.map(other::merge).orElse(other);
-    boolean isVerified = key.namespace().isVerified();
-    // An expired value does not rule out a purged tombstone: shard copies store it without a vote.
-    boolean hasLiveValue = own.filter(record -> record.isLive(nowUnixSeconds)).isPresent();
-    boolean isRelevant =
-        isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds) || (!isVerified && hasLiveValue);
-    if (!isRelevant || own.filter(record -> areEquivalent(record, merged)).isPresent()) {
-      return Need.NOTHING;
-    }
-    if (isDisputed(key, own, other, merged)) {
-      return Need.VOTE;
-    }
-    boolean mayBeDeleted =
-        !hasLiveValue && !isVerified && OldValues.isOldValue(merged.header(), ownHorizonSeconds);
-    return mayBeDeleted && merged.isLive(nowUnixSeconds) ? Need.VOTE : Need.MERGE;
-  }
-
-  private boolean isDisputed(
-      RecordKey key, Optional<StoredRecord> own, StoredRecord other, StoredRecord merged) {
+  boolean needsVote(RecordKey key, Optional<StoredRecord> one, Optional<StoredRecord> other) {
     boolean isOfClient =
         key.namespace().equals(Namespace.SHARED)
             || !key.namespace().operator().equals(OperatorId.ZERO);
-    return isOfClient
+    return !isNative
+        && isOfClient
         && !key.namespace().isVerified()
-        && !merged.header().expiration().isPast(nowUnixSeconds)
-        && own.map(record ->
-                ReferenceRecords.areDisputed(record, merged, hasOrigin)
-                    || wouldHideExpiry(record.header(), merged.header())
-                    || wouldHideExpiry(other.header(), merged.header())
-                    || ReferenceRecords.mayBeExpiredCopyOf(
-                        merged.header(), record.header(), nowUnixSeconds))
-            .orElse(hasOrigin && merged.isLive(nowUnixSeconds));
+        && !contentOf(one).equals(contentOf(other));
   }
 
-  /**
-   * Returns whether a merge with a renewal would make an expired copy look like a delete. A read
-   * needs to see the two apart, or it stops looking for a replica that has the renewed value.
-   */
-  private boolean wouldHideExpiry(RecordHeader copy, RecordHeader merged) {
-    return merged.kind() == PayloadKind.TOMBSTONE
-        && copy.payloadVersion().equals(merged.payloadVersion())
-        && copy.version().isAfter(copy.payloadVersion())
-        && copy.expiration().isPast(nowUnixSeconds);
+  private Optional<LiveRecord> contentOf(Optional<StoredRecord> copy) {
+    return copy.filter(record -> record.isLive(nowUnixSeconds))
+        .map(record ->
+            new LiveRecord(record.payload(), record.header().expiration(), RecordVersion.NONE));
+  }
+
+  /** Returns whether the replica that holds {@code own} has to merge the other copy. */
+  boolean lacks(RecordKey key, Optional<StoredRecord> own, StoredRecord other) {
+    // As in read repair, do not spread a version so far ahead that no write could exceed it.
+    if (other.isTtlChange()
+        || other.header().version().unixSeconds()
+            > nowUnixSeconds + RequestLimits.OF_REPLICATION.maxVersionAheadSeconds()) {
+      return false;
+    }
+    StoredRecord merged = own.map(other::merge).orElse(other);
+    boolean endsLiveValue = !key.namespace().isVerified() && contentOf(own).isPresent();
+    return (endsLiveValue || isCompared(key, merged, nowUnixSeconds, gcHorizonSeconds))
+        && own.filter(record -> areEquivalent(record, merged)).isEmpty();
   }
 
   /** Compares two copies, ignoring expired payloads, which replicas drop at different times. */

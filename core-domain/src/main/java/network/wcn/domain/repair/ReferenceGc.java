@@ -2,15 +2,12 @@ package network.wcn.domain.repair;
 
 /**
  * The rule for servers of the reference, which cannot take part in a full repair. They give no
- * evidence, so they are assumed to have a tombstone once it is a day old, and GC does not wait for
- * them. If one has missed a delete, only the majority vote on {@linkplain
- * network.wcn.domain.record.OldValues old values} keeps the value from coming back.
+ * evidence, so GC does not wait for them. That is safe only in compatible mode, where a minority
+ * that has missed a delete is outvoted.
  *
  * @see "docs/deploy/mixed-networks.md#consistency"
  */
 final class ReferenceGc {
-  /** The tombstone time that such a server allows: it does not hold GC back. */
-  static final long NO_LIMIT = Long.MAX_VALUE;
 
   /** How often a reference peer is probed, to detect its upgrade. */
   static final long PROBE_SECONDS = 60;

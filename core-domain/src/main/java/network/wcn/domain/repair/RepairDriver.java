@@ -155,11 +155,6 @@ public final class RepairDriver {
     }
     shardCatchUp.onStatus(status);
     lease = Optional.of(status).filter(RepairReply.Status::isCallerLeader);
-    attemptsByPeer
-        .values()
-        .forEach(attempts ->
-            attempts.session.ifPresent(
-                session -> session.updateOwnGcHorizon(status.gcHorizonSeconds())));
     history = history.validFor(neighbours, nowUnixSeconds);
     updateCaughtUp();
   }
@@ -220,7 +215,7 @@ public final class RepairDriver {
     PeerAttempts attempts = attemptsWith(slot);
     if (attempts.session.filter(RepairSession::hasBegun).isEmpty()) {
       attempts.session =
-          Optional.of(new RepairSession(neighbours, slot, neighbours.shards(), status));
+          Optional.of(new RepairSession(neighbours, slot, neighbours.shards(), status, history));
     }
     return attempts.session;
   }
@@ -295,13 +290,12 @@ public final class RepairDriver {
 
   /**
    * Records a finished session. This is where the evidence for tombstone GC arises: the peer counts
-   * as confirmed as of the session's start, unless GC has meanwhile gone further without it.
+   * as confirmed as of the session's start.
    */
   private void finish(int slot, RepairSession.Step.Finished result, long nowNanos) {
     RepairHistory.Peer before = history.peer(slot);
     long confirmedBefore = before.isReference() ? 0 : before.confirmedSeconds();
-    boolean isConfirmed =
-        result.isPeerConfirmed() && !history.hasPurgedWithout(slot, result.startSeconds());
+    boolean isConfirmed = result.isPeerConfirmed();
     history = history.withHeldBytes(result.heldBytes());
     recordResult(
         slot,
@@ -309,6 +303,9 @@ public final class RepairDriver {
             result.hasFetchedAll() ? generation() : before.generation(),
             result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds(),
             isConfirmed ? result.startSeconds() : confirmedBefore,
+            isConfirmed && result.hasFetchedAll()
+                ? Math.max(result.settledSeconds(), before.settledSeconds())
+                : before.settledSeconds(),
             isConfirmed ? 0 : before.missedRounds(),
             /* isReference= */ false));
     if (result.hasFetchedAll() && isConfirmed) {

@@ -1,30 +1,22 @@
 package network.wcn.domain.repair;
 
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
-import network.wcn.domain.keyspace.ReplicaSet;
+import java.util.stream.Stream;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.Retention;
 
 /**
  * What a database knows about its <em>peers</em>, the operators that share a shard with it. This is
- * the evidence for tombstone GC: a tombstone is purged only once every peer is known to have it,
- * except for reference and given-up peers. {@link #tombstoneSeconds} is that rule.
+ * the evidence for tombstone GC: a tombstone is purged only once every peer has it, however long
+ * that takes. {@link #tombstoneSeconds} is that rule.
  *
  * <p>A <em>round</em> ends when the database has again been found in sync with a majority of each
- * shard's replicas, which happens at most every 12 hours. A peer that misses a week of rounds is
- * <em>given up</em>: GC no longer waits for it. Rounds need a majority, so neither a wrong clock
- * nor a single peer can make GC give up a peer, and an outage of the whole network counts as one
- * round.
- *
- * <p>Being in sync includes having fetched all of the peer's records. So a database that purges a
- * tombstone without waiting for a peer can always {@linkplain #completeSeconds vouch} that the
- * value which the peer still holds was deleted. A database that cannot store the writes that it has
- * missed finishes no round, and therefore gives up no peer.
+ * shard's replicas, which happens at most every 12 hours. Status names a peer that misses rounds.
  *
  * @param keyspaceVersion together with {@code isMigrating}, identifies the assignment of shards for
  *     which the evidence is valid
@@ -47,9 +39,6 @@ public record RepairHistory(
   /** How often a database is compared with each peer. */
   public static final long PERIOD_SECONDS = 12 * 3_600;
 
-  /** After more missed rounds than this, a peer is given up. */
-  public static final int MAX_MISSED_ROUNDS = 14;
-
   static final RepairHistory EMPTY =
       new RepairHistory(0, /* isMigrating= */ false, new TreeMap<>(), 0, 0, 0);
 
@@ -65,6 +54,8 @@ public record RepairHistory(
    * @param fetchedSeconds we have all records that the peer had at this Unix time
    * @param confirmedSeconds the peer has all our records, including tombstones, that were a day old
    *     at this Unix time. For a reference peer, the time of the latest probe
+   * @param settledSeconds the peer has the records of all replicas that were a day old at this Unix
+   *     time, because we had fetched those before we confirmed it
    * @param missedRounds how many rounds have ended since the peer was last confirmed
    * @param isReference whether the peer falls under {@link ReferenceGc}
    */
@@ -72,9 +63,10 @@ public record RepairHistory(
       long generation,
       long fetchedSeconds,
       long confirmedSeconds,
+      long settledSeconds,
       int missedRounds,
       boolean isReference) {
-    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, /* isReference= */ false);
+    static final Peer UNKNOWN = new Peer(0, 0, 0, 0, 0, /* isReference= */ false);
 
     /** Returns a peer that takes no part in full repair, as found out at the given time. */
     static Peer ofReference(long generation, long nowUnixSeconds) {
@@ -82,12 +74,9 @@ public record RepairHistory(
           generation,
           /* fetchedSeconds= */ 0,
           nowUnixSeconds,
+          /* settledSeconds= */ 0,
           /* missedRounds= */ 0,
           /* isReference= */ true);
-    }
-
-    public boolean isGivenUp() {
-      return missedRounds > MAX_MISSED_ROUNDS;
     }
 
     /**
@@ -111,7 +100,13 @@ public record RepairHistory(
     }
 
     public Peer withFetchedSeconds(long unixSeconds) {
-      return new Peer(generation, unixSeconds, confirmedSeconds, missedRounds, isReference);
+      return new Peer(
+          generation, unixSeconds, confirmedSeconds, settledSeconds, missedRounds, isReference);
+    }
+
+    public Peer withSettledSeconds(long unixSeconds) {
+      return new Peer(
+          generation, fetchedSeconds, confirmedSeconds, unixSeconds, missedRounds, isReference);
     }
 
     private Peer withoutEvidence() {
@@ -119,6 +114,7 @@ public record RepairHistory(
           generation,
           /* fetchedSeconds= */ 0,
           /* confirmedSeconds= */ 0,
+          /* settledSeconds= */ 0,
           missedRounds,
           isReference);
     }
@@ -130,6 +126,7 @@ public record RepairHistory(
               generation,
               fetchedSeconds,
               confirmedSeconds,
+              settledSeconds,
               missedRounds + 1,
               /* isReference= */ false);
     }
@@ -141,52 +138,32 @@ public record RepairHistory(
 
   /**
    * Returns the time at which GC may measure the age of tombstones: a tombstone may be purged if it
-   * was a day old then. It is the earliest of:
-   *
-   * <ul>
-   *   <li>{@code nowUnixSeconds}, or a week earlier during a migration. Joiners cannot be compared
-   *       until the migration ends, so tombstones are kept as long as for an unreachable peer.
-   *   <li>The time at which each peer was last confirmed; 0 if never, which keeps all tombstones.
-   *       For a given-up peer the time of the latest round counts, and a reference peer sets no
-   *       limit.
-   * </ul>
+   * was a day old then. During a migration it is 0, because joiners cannot be compared until its
+   * end.
    */
   long tombstoneSeconds(long nowUnixSeconds) {
-    long seconds = nowUnixSeconds - (isMigrating ? MAX_MISSED_ROUNDS * PERIOD_SECONDS : 0);
-    for (Peer peer : peers.values()) {
-      long allowed = peer.isGivenUp() ? roundSeconds : peer.confirmedSeconds;
-      seconds = Math.min(seconds, peer.isReference ? ReferenceGc.NO_LIMIT : allowed);
-    }
-    return seconds;
-  }
-
-  /**
-   * Returns the Unix time up to which the database has every acknowledged write of a shard, or 0 if
-   * that is unknown. Each such write is on a majority, which overlaps with the majority that
-   * consists of the database and the peers that it has fetched from.
-   *
-   * @param primaryVersion the version of the keyspace in force
-   * @param replicas the shard's replicas in that keyspace, including this database
-   */
-  long completeSeconds(long primaryVersion, ReplicaSet replicas) {
-    if (primaryVersion != primaryVersion()) {
+    if (isMigrating) {
       return 0;
     }
-    return replicas.slots().stream()
-        .map(slot -> peer(slot).fetchedSeconds)
-        .sorted(Comparator.reverseOrder())
-        .limit(replicas.majority() - 1L)
-        .min(Comparator.naturalOrder())
-        .orElse(0L);
+    return peers.isEmpty()
+        ? nowUnixSeconds
+        : DeadFields.horizonUpTo(
+            comparablePeers().mapToLong(Peer::settledSeconds).reduce(nowUnixSeconds, Math::min));
   }
 
   /**
-   * Returns whether GC may have gone beyond the given time without waiting for the peer in {@code
-   * slot}. A comparison that began then says nothing about the tombstones that were purged
-   * afterwards.
+   * Returns the Unix time up to which we have the records of all peers but the one in {@code slot}.
    */
-  boolean hasPurgedWithout(int slot, long unixSeconds) {
-    return peer(slot).isGivenUp() && roundSeconds > unixSeconds;
+  long fetchedSecondsWithout(int slot) {
+    return peers.entrySet().stream()
+        .filter(peer -> peer.getKey() != slot && !peer.getValue().isReference)
+        .mapToLong(peer -> peer.getValue().fetchedSeconds)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  private Stream<Peer> comparablePeers() {
+    return peers.values().stream().filter(peer -> !peer.isReference);
   }
 
   /** Returns the age of the latest round; 0 for a database without peers. */
@@ -199,14 +176,12 @@ public record RepairHistory(
     return peers.values().stream().filter(Peer::isReference).count();
   }
 
-  boolean hasGivenUpAnyOf(ReplicaSet replicas) {
-    return replicas.slots().stream().anyMatch(slot -> peer(slot).isGivenUp());
-  }
-
-  /** Returns this history with every fetch time capped at {@code unixSeconds}. */
+  /** Returns this history with its evidence capped at {@code unixSeconds}. */
   RepairHistory fetchedNoLaterThan(long unixSeconds) {
     return mapPeers(
-        (unused, peer) -> peer.withFetchedSeconds(Math.min(peer.fetchedSeconds, unixSeconds)),
+        (unused, peer) ->
+            peer.withFetchedSeconds(Math.min(peer.fetchedSeconds, unixSeconds))
+                .withSettledSeconds(Math.min(peer.settledSeconds, unixSeconds)),
         roundSeconds);
   }
 

@@ -4,11 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.keyspace.ReplicaSet;
-import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.ServerReleases;
@@ -18,19 +14,6 @@ import network.wcn.domain.release.ServerReleases;
  * Status}.
  */
 public sealed interface RepairReply {
-  /**
-   * Returns whether the database that gave this reply to {@link RepairRequest.GetStatus} may lack
-   * the tombstone of a value that is not old yet. Shards that are copied from it get a {@link
-   * network.wcn.domain.replica.ReferenceOrigin}.
-   *
-   * <p>This is true if the reply has no status, as from the reference. It is also true if the GC
-   * horizon is in the future, as after a copy from the reference.
-   */
-  default boolean mayLackTombstones(long nowUnixSeconds) {
-    long marginSeconds = (Retention.TOMBSTONE_TTL_SECONDS - Retention.OLD_VALUE_AGE_SECONDS) / 2;
-    return !(this instanceof Status status)
-        || status.gcHorizonSeconds() > nowUnixSeconds + marginSeconds;
-  }
 
   /**
    * Returns what this reply means in a network with these releases. A network in native mode has no
@@ -107,22 +90,12 @@ public sealed interface RepairReply {
     }
 
     /**
-     * Returns the Unix time up to which the database vouches for deletes in a shard: if it lacks a
-     * value that was {@linkplain network.wcn.domain.record.OldValues old} then, that value was
-     * deleted or never acknowledged.
-     *
-     * <p>The result is 0 unless the database has given up one of the shard's replicas. If it has,
-     * the result is the time up to which the database has fetched every acknowledged write. It is
-     * capped at the GC horizon, because the database still has the later tombstones.
+     * Returns whether the database has been compared with every peer since it last may have missed
+     * a write. In compatible mode it then holds no outvoted copy, so the network may leave that
+     * mode.
      */
-    public long vouchedSeconds(ClusterView view, ShardId shard) {
-      return vouchedSeconds(RepairHistory.primaryVersion(view), view.primaryReplicas(shard));
-    }
-
-    long vouchedSeconds(long primaryVersion, ReplicaSet replicas) {
-      return history.hasGivenUpAnyOf(replicas)
-          ? Math.min(gcHorizonSeconds, history.completeSeconds(primaryVersion, replicas))
-          : 0;
+    public boolean isSettled() {
+      return isCaughtUp() && history.peers().keySet().stream().allMatch(this::hasFetchedFrom);
     }
 
     /** Returns whether the database has fetched all records of a peer in this generation. */

@@ -19,6 +19,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.reads.RecordHasher;
@@ -90,7 +91,9 @@ public record RepairScan(KeyScan.Records records, int pageRecords) {
               sums.merge(bucketOf(key), hash.value(), Long::sum);
             }
             heldTombstoneBytes.accept(
-                record.header().isRemembered(now) ? 0 : key.sizeBytes() + OVERHEAD_BYTES);
+                record.isLive(now) || !Retention.isDayOld(record.header(), now)
+                    ? 0
+                    : key.sizeBytes() + OVERHEAD_BYTES);
           }
           return true;
         });

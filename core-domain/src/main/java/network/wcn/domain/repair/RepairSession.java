@@ -13,12 +13,6 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.OldValues;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
@@ -32,14 +26,10 @@ import network.wcn.domain.replication.StorageResponse;
  * both read their disks in full, but traffic and writes are proportional to the difference. A
  * session writes only to our own database; the peer runs a session of its own.
  *
- * <p>If only one side has an old value, the other has either missed the write or purged the value's
- * tombstone. A quorum read resolves this <em>dispute</em>, and also removes the value if it was
- * deleted. This also removes the stale values of a replica that was absent for so long that GC
- * stopped waiting for it. That replica keeps serving meanwhile, and its disk may be full.
+ * <p>In compatible mode, a copy that differs in value or expiration is not merged. All replicas
+ * vote on it instead, and our own gets the majority's copy.
  *
- * <p>After a failed step, the next one resumes at the same place. That can be weeks later, when GC
- * has advanced without the peer. So a record is stored in the same step that reads it, and is
- * judged by our GC horizon at that moment.
+ * <p>After a failed step, the next one resumes at the same place.
  *
  * <p>Not thread-safe.
  */
@@ -65,21 +55,26 @@ public final class RepairSession {
     record Advanced(RepairProgress progress) implements Step {}
 
     /**
-     * The caller has to run these reads on all replicas, concurrently, and then call {@link
-     * #onVotes}.
+     * The caller has to run a vote on each record for our own replica, concurrently, and then call
+     * {@link #onVotes}.
      */
-    record Voting(List<Operation.Get> reads) implements Step {}
+    record Voting(List<RecordKey> keys, int slot, long beganSeconds) implements Step {}
 
     /**
      * Everything has been compared.
      *
      * @param hasFetchedAll whether we have all records that the peer had at {@code startSeconds}
      * @param isPeerConfirmed whether the peer has all our records that were a day old then
+     * @param settledSeconds if the peer is confirmed, see {@link RepairHistory.Peer}
      * @param heldBytes the size of our tombstones that are more than a day old, extrapolated to all
      *     our shards
      */
     record Finished(
-        long startSeconds, boolean hasFetchedAll, boolean isPeerConfirmed, long heldBytes)
+        long startSeconds,
+        boolean hasFetchedAll,
+        boolean isPeerConfirmed,
+        long settledSeconds,
+        long heldBytes)
         implements Step {}
 
     record Failed(String reason) implements Step {}
@@ -90,32 +85,16 @@ public final class RepairSession {
 
   private static final int MAX_CONCURRENT_VOTES = 64;
 
-  /** A copy that the other side may store only after a vote. */
-  private record Dispute(RecordKey key, StoredRecord record, boolean isOurs) {}
-
   private final Neighbours neighbours;
   private final int peer;
   private final ShardSet scope;
   private final long missedMark;
-  private volatile long ownGcHorizonSeconds;
-  private final Deque<Dispute> disputes = new ArrayDeque<>();
+  private final long ownGcHorizonSeconds;
+  private long settledSeconds;
+  private final Deque<RecordKey> disputes = new ArrayDeque<>();
 
   /** Empty until the peer has accepted the session. */
   private Optional<RecordRepair> repairRule = Optional.empty();
-
-  /**
-   * The time by which to judge whether the peer may have purged a tombstone. That is its GC
-   * horizon, unless we are overdue there: it may then give us up during this session, and purge all
-   * tombstones that it has kept for us.
-   */
-  private long peerMayPurgeSeconds;
-
-  /**
-   * Whether the peer may hold values that a majority has deleted and purged without either of us.
-   * Neither our GC horizon nor an earlier value that we hold then says anything about them. With
-   * three replicas, every majority includes one of us.
-   */
-  private boolean mayBothHaveMissedDeletes;
 
   /** The keys that have not been hashed yet; empty after the last page. */
   private Optional<RepairRange> remainingRange = Optional.empty();
@@ -132,12 +111,18 @@ public final class RepairSession {
    * Creates a session for the shared shards in {@code scope}; {@code own} is our database's latest
    * status.
    */
-  RepairSession(Neighbours neighbours, int peer, ShardSet scope, RepairReply.Status own) {
+  RepairSession(
+      Neighbours neighbours,
+      int peer,
+      ShardSet scope,
+      RepairReply.Status own,
+      RepairHistory history) {
     this.neighbours = neighbours;
     this.peer = peer;
     this.scope = scope;
     this.missedMark = own.missed().mark();
     this.ownGcHorizonSeconds = own.gcHorizonSeconds();
+    this.settledSeconds = history.fetchedSecondsWithout(peer);
   }
 
   /** Returns the mark of the reported writes that precede this session. */
@@ -159,14 +144,6 @@ public final class RepairSession {
     return repairRule.isPresent();
   }
 
-  /**
-   * Updates our database's GC horizon, which advances during a long session. Any thread may call
-   * this.
-   */
-  void updateOwnGcHorizon(long gcHorizonSeconds) {
-    ownGcHorizonSeconds = gcHorizonSeconds;
-  }
-
   public int peer() {
     return peer;
   }
@@ -179,10 +156,9 @@ public final class RepairSession {
     }
     if (!disputes.isEmpty()) {
       return new Step.Voting(
-          disputes.stream()
-              .limit(MAX_CONCURRENT_VOTES)
-              .map(dispute -> new Operation.Get(dispute.key()))
-              .toList());
+          disputes.stream().limit(MAX_CONCURRENT_VOTES).toList(),
+          neighbours.ownSlot(),
+          repairRule.get().nowUnixSeconds());
     }
     if (!pendingReads.isEmpty()) {
       return fetchRows(pendingReads.getFirst(), repairRule.get());
@@ -190,7 +166,11 @@ public final class RepairSession {
     return remainingRange.isPresent()
         ? compareHashes(remainingRange.get(), repairRule.get())
         : new Step.Finished(
-            repairRule.get().nowUnixSeconds(), hasFetchedAll, isPeerConfirmed, heldBytes);
+            repairRule.get().nowUnixSeconds(),
+            hasFetchedAll,
+            isPeerConfirmed,
+            settledSeconds,
+            heldBytes);
   }
 
   /** Handles the reply to the latest {@link Ask}. */
@@ -209,19 +189,17 @@ public final class RepairSession {
     if (!(reply instanceof RepairReply.Status status)) {
       return peerFailure(reply);
     }
-    long peerGcHorizonSeconds = Math.min(now, status.gcHorizonSeconds());
-    peerMayPurgeSeconds =
-        status.history().peer(neighbours.ownSlot()).isOverdue() ? now : peerGcHorizonSeconds;
-    mayBothHaveMissedDeletes =
-        !neighbours.haveAnyQuorum(slot -> slot == peer)
-            && status.history().roundSeconds() + Retention.TOMBSTONE_TTL_SECONDS <= now;
+    // A peer that knows of a migration may already have sent a joiner what it now replaces.
+    boolean hasOurKeyspace =
+        status.history().keyspaceVersion() == neighbours.keyspaceVersion()
+            && !status.history().isMigrating();
+    settledSeconds = hasOurKeyspace ? Math.min(settledSeconds, now) : 0;
     repairRule =
         Optional.of(
             new RecordRepair(
                 now,
-                Math.clamp(ownGcHorizonSeconds, peerGcHorizonSeconds, now),
-                Math.max(ownGcHorizonSeconds, status.gcHorizonSeconds())
-                    > now + Retention.LEEWAY_SECONDS));
+                Math.min(now, Math.max(ownGcHorizonSeconds, status.gcHorizonSeconds())),
+                neighbours.isNative()));
     remainingRange =
         Optional.of(neighbours.sharedWith(peer, scope))
             .filter(shards -> !shards.isEmpty())
@@ -334,88 +312,41 @@ public final class RepairSession {
   }
 
   /**
-   * Returns the records that we have missed, and queues the disputes. If the peer has missed a
-   * record that is a day old, such as a tombstone that GC could purge, the peer is not confirmed.
+   * Returns the records that we have missed, and queues the votes. If the peer has missed a record
+   * that is a day old, such as a tombstone that GC could purge, the peer is not confirmed.
    */
   private List<RepairReply.Row> reconcile(
       Map<RecordKey, StoredRecord> ours, Map<RecordKey, StoredRecord> theirs, RecordRepair repair) {
-    long now = repair.nowUnixSeconds();
     List<RepairReply.Row> missed = new ArrayList<>();
-    theirs.forEach((key, record) -> {
-      switch (ownNeed(key, Optional.ofNullable(ours.get(key)), record, repair)) {
-        case NOTHING -> {}
-        case MERGE -> missed.add(new RepairReply.Row(key, record));
-        case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ false));
+    for (RecordKey key :
+        Stream.concat(ours.keySet().stream(), theirs.keySet().stream()).distinct().toList()) {
+      Optional<StoredRecord> own = Optional.ofNullable(ours.get(key));
+      Optional<StoredRecord> other = Optional.ofNullable(theirs.get(key));
+      if (repair.needsVote(key, own, other)) {
+        disputes.add(key);
+      } else {
+        other
+            .filter(record -> repair.lacks(key, own, record))
+            .ifPresent(record -> missed.add(new RepairReply.Row(key, record)));
+        isPeerConfirmed &=
+            own.filter(record ->
+                    Retention.isDayOld(record.header(), repair.nowUnixSeconds())
+                        && repair.lacks(key, other, record))
+                .isEmpty();
       }
-    });
-    ours.forEach((key, record) -> {
-      switch (repair.needOf(
-          key, Optional.ofNullable(theirs.get(key)), record, peerMayPurgeSeconds)) {
-        case NOTHING -> {}
-        case MERGE ->
-            isPeerConfirmed &= !OldValues.isPastTombstoneTtl(record.header().version(), now);
-        case VOTE -> disputes.add(new Dispute(key, record, /* isOurs= */ true));
-      }
-    });
+    }
     return missed;
   }
 
-  private RecordRepair.Need ownNeed(
-      RecordKey key, Optional<StoredRecord> ours, StoredRecord theirs, RecordRepair repair) {
-    RecordRepair.Need need = repair.needOf(key, ours, theirs, ownGcHorizonSeconds);
-    long now = repair.nowUnixSeconds();
-    boolean mayBeDeleted =
-        mayBothHaveMissedDeletes
-            && !key.namespace().isVerified()
-            && OldValues.isOldValue(theirs.header(), now)
-            && ours.map(theirs::merge).orElse(theirs).isLive(now);
-    return need == RecordRepair.Need.MERGE && mayBeDeleted ? RecordRepair.Need.VOTE : need;
-  }
-
-  /**
-   * Handles the responses to the reads of {@link Step.Voting}, in their order. A read can succeed
-   * without repairing every replica, so the session itself stores the values that we lack.
-   */
-  public Effect onVotes(List<StorageResponse> responses) {
-    List<RepairReply.Row> missed = new ArrayList<>();
-    for (StorageResponse response : responses) {
-      Dispute dispute = disputes.remove();
-      if (!(response instanceof StorageResponse.Succeeded(Answer.Found(var found), var unused))) {
-        hasFetchedAll = false;
-        isPeerConfirmed = false;
-      } else if (dispute.isOurs) {
-        // The next session shows whether the read has corrected our copy.
-        hasFetchedAll &=
-            !(isOutvoted(dispute.record, found) && isReplaceable(dispute.record.header(), found));
-      } else if (!isOutvoted(dispute.record, found)) {
-        missed.add(new RepairReply.Row(dispute.key, dispute.record));
-      } else {
-        // The next session shows whether the read has corrected the peer's copy, and whether we
-        // have the value that replaces it.
-        isPeerConfirmed = false;
-        hasFetchedAll &= !(found.isPresent() && isReplaceable(dispute.record.header(), found));
-      }
+  /** Handles the responses to the votes of {@link Step.Voting}. */
+  public Step onVotes(List<StorageResponse> responses) {
+    long failed = responses.stream().filter(StorageResponse.Refused.class::isInstance).count();
+    responses.forEach(unused -> disputes.remove());
+    hasFetchedAll &= failed == 0;
+    if (failed == MAX_CONCURRENT_VOTES) {
+      disputes.clear(); // The remaining votes would fail for the same reason.
     }
-    if (responses.stream().allMatch(StorageResponse.Refused.class::isInstance)) {
-      disputes.clear(); // The remaining reads would fail for the same reason.
-    }
-    return store(missed);
-  }
-
-  /**
-   * Returns whether an outvoted copy has to be replaced before we have caught up. A read removes no
-   * recent value. It removes an old one only once its shard has stopped moving.
-   */
-  private boolean isReplaceable(RecordHeader outvoted, Optional<LiveRecord> found) {
-    long now = repairRule.orElseThrow().nowUnixSeconds();
-    return found
-        .map(live -> !outvoted.version().isAfter(live.version()))
-        .orElse(OldValues.isPastTombstoneTtl(outvoted.payloadVersion(), now));
-  }
-
-  private static boolean isOutvoted(StoredRecord record, Optional<LiveRecord> found) {
-    boolean isValue = record.header().kind() == PayloadKind.VALUE;
-    return found.map(live -> !(isValue && live.value().equals(record.payload()))).orElse(isValue);
+    return new Step.Advanced(new RepairProgress(0, responses.size() - failed));
   }
 
   private static Step peerFailure(RepairReply reply) {

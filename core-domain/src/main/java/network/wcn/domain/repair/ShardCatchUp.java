@@ -46,11 +46,6 @@ final class ShardCatchUp {
     if (status.missed().shards().isEmpty()) {
       fetchesByPeer.clear();
     }
-    fetchesByPeer
-        .values()
-        .forEach(fetches ->
-            fetches.session.ifPresent(
-                session -> session.updateOwnGcHorizon(status.gcHorizonSeconds())));
   }
 
   /**
@@ -70,7 +65,8 @@ final class ShardCatchUp {
           Fetches fetches = from(slot);
           if (fetches.session.filter(RepairSession::hasBegun).isEmpty()) {
             fetches.session =
-                Optional.of(new RepairSession(neighbours, slot, missed.shards(), status));
+                Optional.of(
+                    new RepairSession(neighbours, slot, missed.shards(), status, status.history()));
           }
           return fetches.session;
         });

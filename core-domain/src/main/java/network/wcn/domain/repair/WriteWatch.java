@@ -38,8 +38,8 @@ public final class WriteWatch {
   public static boolean appliesTo(ReplicaRequest request) {
     return request instanceof ReplicaRequest.Write
         || request instanceof ReplicaRequest.Repair
-        || request instanceof ReplicaRequest.CommitKey
-        || (request instanceof ReplicaRequest.AcceptKey accept && accept.completesQuorum());
+        || request instanceof ReplicaRequest.Commit
+        || (request instanceof ReplicaRequest.Accept accept && accept.completesQuorum());
   }
 
   /** Handles the end of a call to which this class {@linkplain #appliesTo applies}. */

@@ -20,7 +20,6 @@ public record DroppedShards(ShardSet movedAway, ShardSet incoming) {
           new DroppedShards(movedAway.without(shards), incoming.with(movedAway.and(shards)));
       case CLEARED -> new DroppedShards(movedAway.without(shards), incoming.with(shards));
       case ARRIVED, HELD -> without(shards);
-      case FROM_REFERENCE -> this;
     };
   }
 

@@ -298,8 +298,8 @@ public final class Replica {
    */
   public static boolean isClientWrite(StorageRequest request) {
     return switch (ReplicaMessages.fromWire(request).orElse(null)) {
-      case ReplicaRequest.AcceptKey unused -> true;
-      case ReplicaRequest.DecideKey unused -> true;
+      case ReplicaRequest.Accept unused -> true;
+      case ReplicaRequest.Decide unused -> true;
       case null, default ->
           request.operation() instanceof Operation.Write && !ReplicaMessages.isRepair(request);
     };

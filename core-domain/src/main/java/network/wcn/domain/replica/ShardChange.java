@@ -17,11 +17,7 @@ public record ShardChange(Kind kind, ShardSet shards) {
     /** The migration has copied them. */
     ARRIVED,
     /** The operator holds them in the keyspace in force. */
-    HELD,
-    /**
-     * They are being copied from a source that may lack tombstones; see {@link ReferenceOrigin}.
-     */
-    FROM_REFERENCE
+    HELD
   }
 
   /** Returns whether the database deletes the records of the shards. */

@@ -28,11 +28,6 @@ public interface GuardedWrite {
     return decide(stored);
   }
 
-  /** Returns what to send for the {@code decided} response, at a time when its result is stored. */
-  default StorageResponse onceStored(StorageResponse decided, long storedUnixMillis) {
-    return decided;
-  }
-
   /** The records to merge, all in one batch, and the response to send afterwards. */
   record Result(Map<RecordKey, StoredRecord> incoming, StorageResponse response) {}
 }

@@ -3,45 +3,42 @@ package network.wcn.domain.replication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
 /**
- * The records of a {@link KeySelection} as a replica, or a quorum of replicas, holds them. The
- * expiry of named records is evaluated in whole seconds, so that clock skew does not make the views
- * differ.
+ * The records of a {@link KeySelection} as a replica, or a quorum of replicas, holds them. A view
+ * is made for a time that the coordinator guesses, and serves for any time from {@code
+ * lastExpiredMillis} on.
  *
  * @param header the stored {@link MapHeader}, whose delete has been applied to the fields
  * @param named one for each of {@link KeySelection#named}, including tombstones and expired
  *     records. Only live records have a payload
- * @param leading the first live fields
- * @param skippedHash covers the fields that the scan has skipped although they may be live
- *     elsewhere. Its lower half covers those of which this replica has only the expiration, and
- *     those that {@linkplain #JUST_EXPIRED_SECONDS have just expired} or that a pending update may
- *     renew. Its upper half covers the other deleted and expired fields, because a failed delete
- *     may have reached only this replica. A half is 0 if there are none
+ * @param leading the first live fields, with {@linkplain MapState#atomicExpirationOf their own or
+ *     inherited} expirations
+ * @param dead the fields that the scan has skipped
+ * @param lastExpiredMillis the latest expiration that this view takes to have passed; 0 for none
  */
 public record KeyView(
     Optional<StoredRecord> header,
     List<Optional<StoredRecord>> named,
     List<MapEntry> leading,
     End end,
-    long skippedHash) {
-  /**
-   * A record that has expired so recently can still be live for a replica whose clock is behind, or
-   * for a pending update. No coordinator works on an update for longer, because it times out.
-   */
-  public static final long JUST_EXPIRED_SECONDS = 10;
-
+    DeadFields dead,
+    long lastExpiredMillis) {
   /** This many records count as part of a response's fixed overhead. */
   private static final int RECORDS_IN_FIXED_OVERHEAD = 3;
 
@@ -60,46 +57,42 @@ public record KeyView(
     leading = List.copyOf(leading);
   }
 
-  /**
-   * Returns a record in the form in which views compare it at the given second: absent if GC may
-   * purge it, and without a payload unless it is live.
-   */
-  public static Optional<StoredRecord> normalized(
-      Optional<StoredRecord> stored, long unixSeconds, UnaryOperator<Bytes> valueMapper) {
-    return stored
-        .filter(record -> record.header().isRemembered(unixSeconds))
-        .map(record ->
-            record.isLive(unixSeconds)
-                ? new StoredRecord(record.header(), valueMapper.apply(record.payload()))
-                : new StoredRecord(
-                    record.header().withoutExpiredPayload(unixSeconds), Bytes.empty()));
+  /** Returns a record as it is after any GC that a replica may have run by the given time. */
+  public static StoredRecord afterGc(StoredRecord stored, long unixMillis) {
+    RecordHeader header =
+        stored
+            .header()
+            .withoutExpiredPayload(
+                Math.max(0, unixMillis / 1_000 - Retention.PAYLOAD_GRACE_SECONDS));
+    return header.kind() == PayloadKind.VALUE ? stored : StoredRecord.of(header);
   }
 
-  /** Joins the halves of a {@link #skippedHash()}. */
-  public static long skippedHash(int deadHash, int renewableHash) {
-    return ((long) deadHash << Integer.SIZE) | Integer.toUnsignedLong(renewableHash);
-  }
-
-  /** Returns whether the scan has skipped a field that a pending update may renew. */
-  public boolean hasSkippedRenewable() {
-    return (int) skippedHash != 0;
+  /** Returns a named record as a view has it: with a payload only if it is live. */
+  public static StoredRecord inView(
+      StoredRecord stored, long unixMillis, UnaryOperator<Bytes> valueMapper) {
+    return stored.header().isLiveAtMillis(unixMillis)
+        ? new StoredRecord(stored.header(), valueMapper.apply(stored.payload()))
+        : afterGc(StoredRecord.of(stored.header()), unixMillis);
   }
 
   /** Returns this view of {@code selection} with digests in place of its values. */
-  public KeyView digest(KeySelection selection) {
+  public KeyView digest(KeySelection selection, long viewUnixMillis) {
     if (!selection.hasValues()) {
       return this;
     }
     return new KeyView(
         header,
-        named.stream().map(record -> record.map(KeyView::digestOf)).toList(),
+        named.stream()
+            .map(record -> record.map(stored -> digestOf(stored, viewUnixMillis)))
+            .toList(),
         selection.probes() ? leading : leading.stream().map(KeyView::digestOf).toList(),
         end,
-        skippedHash);
+        dead,
+        lastExpiredMillis);
   }
 
-  private static StoredRecord digestOf(StoredRecord record) {
-    return record.header().kind() == PayloadKind.VALUE
+  private static StoredRecord digestOf(StoredRecord record, long viewUnixMillis) {
+    return record.header().isLiveAtMillis(viewUnixMillis)
         ? new StoredRecord(record.header(), KeySnapshot.digestOf(record.payload()))
         : record;
   }
@@ -112,9 +105,17 @@ public record KeyView(
             KeySnapshot.digestOf(record.value()), record.expiration(), record.version()));
   }
 
+  /** Returns whether the two replicas are identical in the selected records. */
+  public boolean agreesWith(KeyView other) {
+    return named.equals(other.named) && hasLeadingOf(other);
+  }
+
   /** Returns whether the scan for leading fields has the same result in {@code other}. */
   public boolean hasLeadingOf(KeyView other) {
-    return leading.equals(other.leading) && end == other.end && skippedHash == other.skippedHash;
+    return header.equals(other.header)
+        && leading.equals(other.leading)
+        && end == other.end
+        && dead.agreesWith(other.dead);
   }
 
   /** Returns whether this view has all that {@code selection} needs. */
@@ -123,49 +124,94 @@ public record KeyView(
         && (end != End.GAVE_UP || selection.probes());
   }
 
-  /** Returns the records that are live at the view's second; see {@link KeySnapshot#at}. */
-  public KeySnapshot snapshot(long unixSeconds) {
-    return snapshotAt(unixSeconds * 1_000);
+  /** Returns the map's state at the given time. */
+  public MapState mapAt(long unixMillis) {
+    MapState stored = MapState.of(header).at(unixMillis);
+    return header.isEmpty() || header.get().header().isLiveAtMillis(unixMillis)
+        ? stored
+        : new MapState(
+            new MapHeader(/* isSet= */ false, Expiration.NEVER, stored.header().clearedAt()),
+            Optional.empty(),
+            MapState.Purge.DONE);
   }
 
-  /** Returns what a client sees at a time that is not before the view's. */
+  /** Returns whether the map or a named record has expired, and is not deleted yet. */
+  public boolean hasExpiredRecordAt(long unixMillis) {
+    return MapState.of(header).hasExpired(unixMillis)
+        || named.stream()
+            .flatMap(Optional::stream)
+            .anyMatch(record -> isExpiredValue(record.header(), unixMillis));
+  }
+
+  /** Returns whether a record is a value whose own TTL has passed. */
+  public static boolean isExpiredValue(RecordHeader record, long unixMillis) {
+    return record.kind() == PayloadKind.VALUE && record.expiration().isPastAtMillis(unixMillis);
+  }
+
+  /** Returns the latest expiration in this view that has passed at the given time, or 0. */
+  public long lastExpiredAt(long unixMillis) {
+    return expirations()
+        .filter(millis -> millis <= unixMillis)
+        .reduce(lastExpiredMillis, Math::max);
+  }
+
+  /**
+   * Returns the latest time up to {@code limitMillis} with the same snapshot as {@code unixMillis}.
+   */
+  public long unchangedUntil(long unixMillis, long limitMillis) {
+    return expirations()
+        .filter(millis -> millis > unixMillis)
+        .map(millis -> millis - 1)
+        .reduce(Math.max(unixMillis, limitMillis), Math::min);
+  }
+
+  private LongStream expirations() {
+    LongStream.Builder all = LongStream.builder();
+    MapState.of(header).ttl().ifPresent(ttl -> all.add(ttl.expiration().unixMillis()));
+    for (Optional<StoredRecord> record : named) {
+      if (record.isPresent() && record.get().header().kind() == PayloadKind.VALUE) {
+        all.add(record.get().header().expiration().unixMillis());
+      }
+    }
+    leading.forEach(entry -> all.add(entry.record().expiration().unixMillis()));
+    return all.build();
+  }
+
+  /** Returns what a client sees at the given time. */
   public KeySnapshot snapshotAt(long unixMillis) {
-    MapState stored = MapState.of(header);
-    MapState map = stored.at(unixMillis);
-    Predicate<LiveRecord> isLeft =
-        field -> !stored.hasExpiredField(field.version(), field.expiration(), unixMillis);
+    MapState map = mapAt(unixMillis);
     List<Optional<LiveRecord>> live = new ArrayList<>(named.size());
     for (Optional<StoredRecord> record : named) {
-      boolean isUnderTtl = !live.isEmpty() && stored.ttl().isPresent();
+      // The first one is the single record.
+      MapState state = live.isEmpty() ? MapState.NONE : map;
       live.add(
-          record.flatMap(each ->
-              isUnderTtl
-                  ? LiveRecord.of(map.header().appliedTo(each), unixMillis / 1_000)
-                      .filter(isLeft)
-                      .map(field -> shown(map, field))
-                  : LiveRecord.of(each, unixMillis / 1_000)));
+          record
+              .filter(stored -> state.shows(stored.header(), unixMillis))
+              .map(stored ->
+                  new LiveRecord(
+                      stored.payload(),
+                      state.atomicExpirationOf(stored.header()),
+                      stored.header().version())));
     }
-
-    List<MapEntry> entries = new ArrayList<>(leading.size());
-    for (MapEntry entry : leading) {
-      LiveRecord field = entry.record();
-      if (isLeft.test(field)) {
-        entries.add(new MapEntry(entry.field(), shown(map, field)));
-      }
+    List<MapEntry> entries = new ArrayList<>(leading);
+    if (isLeadingOutdatedAt(unixMillis)) {
+      entries.clear();
     }
     // A header that has been deleted still rules out a TTL note.
     MapHeader shown = header.isPresent() ? map.forClients() : MapHeader.NONE;
     return new KeySnapshot(unixMillis, shown, live, entries, end == End.END_OF_MAP).at(unixMillis);
   }
 
-  private static LiveRecord shown(MapState map, LiveRecord field) {
-    return map.ttl()
-        .map(ttl ->
-            new LiveRecord(
-                field.value(),
-                ttl.ownOrInherited(field.version(), field.expiration()),
-                field.version()))
-        .orElse(field);
+  /**
+   * Returns whether the map's TTL has passed since the view was made, which may hide leading
+   * fields.
+   */
+  public boolean isLeadingOutdatedAt(long unixMillis) {
+    return !leading.isEmpty()
+        && MapState.of(header)
+            .ttl()
+            .filter(ttl -> ttl.hasPassed(unixMillis) && !ttl.hasPassed(lastExpiredMillis))
+            .isPresent();
   }
 
   /** Returns the approximate size of a response with this view, without its fixed overhead. */
@@ -180,5 +226,10 @@ public record KeyView(
       size += entry.field().size() + entry.record().value().size();
     }
     return size;
+  }
+
+  /** Returns whether this view tells what is live at the given time. */
+  public boolean servesAt(long unixMillis) {
+    return lastExpiredMillis <= unixMillis && !isLeadingOutdatedAt(unixMillis);
   }
 }

@@ -2,11 +2,10 @@ package network.wcn.domain.replication;
 
 import java.util.Optional;
 import java.util.OptionalLong;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
@@ -26,12 +25,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaMessages {
   private static final Answer NO_EXPIRATION = new Answer.Expires(Optional.empty());
 
-  /** In a promise, an expiration at time 0 encodes that no map has the record's key. */
-  private static final Answer NO_MAP = new Answer.Expires(Optional.of(new Expiration(0)));
-
-  /** How the reference implementation responds to a Paxos request or another extension. */
-  public static final StorageResponse NOT_UNDERSTOOD = StorageResponse.of(NO_EXPIRATION);
-
   /** Says that a replica has committed a key's log. The request travels as a read. */
   public static final StorageResponse COMMITTED =
       StorageResponse.of(new Answer.Decided(Answer.Decided.Outcome.APPLIED, RecordVersion.NONE));
@@ -43,66 +36,58 @@ public final class ReplicaMessages {
     return switch (request) {
       case ReplicaRequest.Read(var read, var metadata) ->
           message(read, keyspaceVersion, metadata.orElse(null));
-      case ReplicaRequest.Write(var write, boolean allowsLongLifetime) ->
+      case ReplicaRequest.ReadPage(var read, var wanted) -> message(read, keyspaceVersion, wanted);
+      case ReplicaRequest.Write(var write, boolean isLong, var valueVersion) ->
           message(
               write,
               keyspaceVersion,
-              allowsLongLifetime ? new RequestTrailer.LongLifetime() : null);
+              isLong || !valueVersion.isNone()
+                  ? new RequestTrailer.Write(isLong, valueVersion)
+                  : null);
       case ReplicaRequest.Repair repair ->
           message(
               repair.asWrite(),
               keyspaceVersion,
               new RequestTrailer.Repair(repair.record().header()));
-      case ReplicaRequest.Prepare(var key, var ballot) ->
-          message(
-              new Operation.GetExp(key),
-              keyspaceVersion,
-              new RequestTrailer.Ballot(ballot, Optional.empty()));
-      case ReplicaRequest.Accept(var key, var ballot, var log) ->
-          message(
-              new Operation.GetExp(key),
-              keyspaceVersion,
-              new RequestTrailer.Ballot(ballot, Optional.of(log)));
-      case ReplicaRequest.Decide(var write, long now) ->
-          message(write, keyspaceVersion, new RequestTrailer.Read(Detail.FULL, now));
       case ReplicaRequest.ListKeys(var list, long now) ->
-          message(list, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
-      case ReplicaRequest.ReadKey(var selection, var detail, long now) ->
+          message(
+              list,
+              keyspaceVersion,
+              new RequestTrailer.Read(Detail.HEADERS, now, RequestTrailer.Scope.ALL));
+      case ReplicaRequest.ReadKey(var selection, var detail, long millis) ->
           message(
               new Operation.ReadKey(selection),
               keyspaceVersion,
-              new RequestTrailer.Read(detail, now));
-      case ReplicaRequest.PrepareKey(var selection, var ballot, var detail, long millis) ->
+              new RequestTrailer.View(RecordVersion.NONE, detail, millis));
+      case ReplicaRequest.Prepare(var selection, var ballot, var detail, long millis) ->
           message(
               new Operation.ReadKey(selection),
               keyspaceVersion,
-              new RequestTrailer.KeyBallot(
-                  ballot, detail, millis, Optional.empty(), /* isChosen= */ false));
-      case ReplicaRequest.AcceptKey accept ->
-          logMessage(accept, accept.log(), /* isChosen= */ false, keyspaceVersion);
-      case ReplicaRequest.CommitKey commit ->
-          logMessage(commit, commit.log(), /* isChosen= */ true, keyspaceVersion);
-      case ReplicaRequest.DecideKey(var update, long now) ->
-          message(update, keyspaceVersion, new RequestTrailer.Read(Detail.HEADERS, now));
+              new RequestTrailer.View(ballot, detail, millis));
+      case ReplicaRequest.Accept(var key, var ballot, var log, boolean completesQuorum) ->
+          message(
+              readOf(key),
+              keyspaceVersion,
+              new RequestTrailer.Log(
+                  ballot,
+                  log,
+                  completesQuorum
+                      ? RequestTrailer.Log.Stage.COMPLETES_QUORUM
+                      : RequestTrailer.Log.Stage.PROPOSED));
+      case ReplicaRequest.Commit(var key, var ballot, var log) ->
+          message(
+              readOf(key),
+              keyspaceVersion,
+              new RequestTrailer.Log(ballot, log, RequestTrailer.Log.Stage.CHOSEN));
+      case ReplicaRequest.Decide(var operation, boolean isNative) ->
+          message(operation, keyspaceVersion, new RequestTrailer.Decide(isNative));
       case ReplicaRequest.ScanFields(var map, var filter, var after) ->
-          message(
-              new Operation.ReadKey(KeySelection.of(map)),
-              keyspaceVersion,
-              new RequestTrailer.FieldScan(filter, after));
+          message(readOf(map), keyspaceVersion, new RequestTrailer.FieldScan(filter, after));
     };
   }
 
-  private static StorageRequest logMessage(
-      ReplicaRequest.KeyPaxos step, Bytes log, boolean isChosen, long keyspaceVersion) {
-    Detail detail =
-        step instanceof ReplicaRequest.AcceptKey accept && accept.completesQuorum()
-            ? Detail.FULL
-            : Detail.HEADERS;
-    return message(
-        new Operation.ReadKey(KeySelection.of(step.key())),
-        keyspaceVersion,
-        new RequestTrailer.KeyBallot(
-            step.ballot(), detail, /* viewUnixMillis= */ 0, Optional.of(log), isChosen));
+  private static Operation readOf(MapKey key) {
+    return new Operation.ReadKey(KeySelection.of(key));
   }
 
   private static StorageRequest message(
@@ -117,12 +102,8 @@ public final class ReplicaMessages {
   public static Optional<ReplicaRequest> fromWire(StorageRequest message) {
     RequestTrailer trailer = message.trailer().orElse(null);
     return switch (message.operation()) {
-      case Operation.RecordRead read
-          when trailer instanceof RequestTrailer.Ballot(var ballot, var log) ->
-          Optional.of(
-              log.isPresent()
-                  ? new ReplicaRequest.Accept(read.recordKey(), ballot, log.get())
-                  : new ReplicaRequest.Prepare(read.recordKey(), ballot));
+      case Operation.MapRead read when trailer instanceof RequestTrailer.Page wanted ->
+          Optional.of(new ReplicaRequest.ReadPage(read, wanted));
       case Operation.Read read when trailer instanceof RequestTrailer.Read metadata ->
           Optional.of(new ReplicaRequest.Read(read, Optional.of(metadata)));
       case Operation.Read read -> Optional.of(new ReplicaRequest.Read(read, Optional.empty()));
@@ -132,32 +113,40 @@ public final class ReplicaMessages {
               .incoming()
               .map(
                   plain -> new ReplicaRequest.Repair(write.recordKey(), withHeader(plain, header)));
-      case Operation.Write write -> Optional.of(new ReplicaRequest.Write(write, trailer != null));
-      case Operation.CompareAndSet write when trailer instanceof RequestTrailer.Read read ->
-          Optional.of(new ReplicaRequest.Decide(write, read.nowUnixSeconds()));
+      case Operation.Write write
+          when trailer instanceof RequestTrailer.Write(boolean isLong, var valueVersion)
+              && !valueVersion.isAfter(write.version()) ->
+          Optional.of(new ReplicaRequest.Write(write, isLong, valueVersion));
+      case Operation.Write write ->
+          Optional.of(new ReplicaRequest.Write(write, /* allowsLongLifetime= */ false));
       case Operation.ListKeys list when trailer instanceof RequestTrailer.Read read ->
           Optional.of(new ReplicaRequest.ListKeys(list, read.nowUnixSeconds()));
-      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.Read read ->
-          Optional.of(new ReplicaRequest.ReadKey(selection, read.detail(), read.nowUnixSeconds()));
-      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.KeyBallot step ->
-          Optional.of(paxosStep(selection, step));
-      case Operation.UpdateKey update when trailer instanceof RequestTrailer.Read read ->
-          Optional.of(new ReplicaRequest.DecideKey(update, read.nowUnixSeconds()));
-      case Operation.ReadKey(var selection) when trailer instanceof RequestTrailer.FieldScan scan ->
-          Optional.of(new ReplicaRequest.ScanFields(selection.key(), scan.filter(), scan.after()));
+      case Operation.ReadKey(var selection) -> Optional.ofNullable(stepOnKey(selection, trailer));
+      case Operation.Extension write
+          when write.isConditional()
+              && trailer instanceof RequestTrailer.Decide(boolean isNative) ->
+          Optional.of(new ReplicaRequest.Decide(write, isNative));
       case Operation.Extension unused -> Optional.empty();
     };
   }
 
-  private static ReplicaRequest paxosStep(KeySelection selection, RequestTrailer.KeyBallot step) {
-    if (step.log().isEmpty()) {
-      return new ReplicaRequest.PrepareKey(
-          selection, step.number(), step.detail(), step.viewUnixMillis());
-    }
-    return step.isChosen()
-        ? new ReplicaRequest.CommitKey(selection.key(), step.number(), step.log().get())
-        : new ReplicaRequest.AcceptKey(
-            selection.key(), step.number(), step.log().get(), step.detail() == Detail.FULL);
+  private static @Nullable ReplicaRequest stepOnKey(
+      KeySelection selection, @Nullable RequestTrailer trailer) {
+    MapKey key = selection.key();
+    return switch (trailer) {
+      case RequestTrailer.View(var ballot, var detail, long millis) ->
+          ballot.isNone()
+              ? new ReplicaRequest.ReadKey(selection, detail, millis)
+              : new ReplicaRequest.Prepare(selection, ballot, detail, millis);
+      case RequestTrailer.Log(var ballot, var log, var stage) ->
+          stage == RequestTrailer.Log.Stage.CHOSEN
+              ? new ReplicaRequest.Commit(key, ballot, log)
+              : new ReplicaRequest.Accept(
+                  key, ballot, log, stage == RequestTrailer.Log.Stage.COMPLETES_QUORUM);
+      case RequestTrailer.FieldScan(var filter, var after) ->
+          new ReplicaRequest.ScanFields(key, filter, after);
+      case null, default -> null;
+    };
   }
 
   /**
@@ -182,37 +171,8 @@ public final class ReplicaMessages {
     return message.trailer().orElse(null) instanceof RequestTrailer.Repair;
   }
 
-  /** Returns whether {@code message} carries a {@link ReplicaRequest.Paxos} request. */
-  static boolean isPaxos(StorageRequest message) {
-    return message.trailer().orElse(null) instanceof RequestTrailer.Ballot;
-  }
-
-  /**
-   * Returns the response to a Paxos request.
-   *
-   * @param lacksMap whether this is a promise from a replica that has no map with the record's key
-   */
-  public static StorageResponse vote(ReplicaMetadata.Vote vote, boolean lacksMap) {
-    return new StorageResponse.Succeeded(lacksMap ? NO_MAP : NO_EXPIRATION, Optional.of(vote));
-  }
-
-  /** Returns a promise as {@link #vote} does, with the status of the log of the record's key. */
-  public static StorageResponse vote(
-      ReplicaMetadata.Vote vote, boolean lacksMap, LogStatus keyLog) {
-    return keyLog.equals(LogStatus.NONE)
-        ? vote(vote, lacksMap)
-        : new StorageResponse.Succeeded(
-            lacksMap ? NO_MAP : NO_EXPIRATION,
-            Optional.of(new ReplicaMetadata.BesideKeyLog(vote, keyLog)));
-  }
-
   /** Returns the response to a request about a whole key. */
   public static StorageResponse reply(ReplicaMetadata metadata) {
     return new StorageResponse.Succeeded(NO_EXPIRATION, Optional.of(metadata));
-  }
-
-  /** Returns whether a {@link #vote} says that no map has the record's key. */
-  public static boolean lacksMap(StorageResponse.Succeeded vote) {
-    return vote.answer().equals(NO_MAP);
   }
 }

@@ -5,8 +5,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 
 /**
@@ -23,129 +26,89 @@ public sealed interface ReplicaMetadata {
   /**
    * The stored record behind the answer to a read of one record, even if it is deleted or expired.
    *
-   * @param header the record's header, if there is one
-   * @param hiddenPayload what the answer leaves out. For {@link RequestTrailer.Detail#FULL} with
-   *     {@link RequestTrailer.Scope#ALL}, the value of a record that expired, or no bytes for a
-   *     live value that may have been copied from the reference; for {@link
-   *     RequestTrailer.Detail#HEADERS}, the {@link #hash} of a live record's value, since two
-   *     writes may carry one version
+   * @param hiddenPayload what the answer leaves out: an expired value for {@link
+   *     RequestTrailer.Scope#ALL}, or the {@link #hash} of a live value for {@link
+   *     RequestTrailer.Detail#HEADERS}, since two writes may carry one version
+   * @param mapHeader for a field, the replica's copy of its map's header. The answer has that
+   *     header's delete applied, but not its TTL
+   * @param clockUnixMillis the replica's time, or 0 if it has sent none
    */
-  record OfRecord(Optional<RecordHeader> header, Optional<Bytes> hiddenPayload)
-      implements ReplicaMetadata {}
-
-  /**
-   * The headers of all {@linkplain RecordHeader#isRemembered retained} fields after a cursor. They
-   * cover the map up to the last listed field if another page follows, and otherwise to its end.
-   *
-   * @param fields in field order, including deleted and expired ("dead") fields
-   * @param endsAtDeadField whether the page ends because it has no room for another dead field, in
-   *     which case no live field may follow; only set for {@link RequestTrailer.Scope#LIVE}
-   */
-  record OfPage(List<FieldHeader> fields, boolean endsAtDeadField) implements ReplicaMetadata {
-    public OfPage {
-      fields = List.copyOf(fields);
-    }
-
-    /** Makes the metadata of a page that does not say why it ends. */
-    public OfPage(List<FieldHeader> fields) {
-      this(fields, /* endsAtDeadField= */ false);
-    }
-  }
-
-  /**
-   * A hash over the contents of an {@link OfPage}: the digest of a page, or of a count.
-   *
-   * @param liveCount how many live fields it covers
-   * @param hash XXH3-64 over every retained field and its header
-   * @param coveredUntil the last retained field of the page; empty when the map's end was reached
-   * @param endsAtDeadField as in {@link OfPage}
-   */
-  record OfDigest(long liveCount, long hash, Optional<Bytes> coveredUntil, boolean endsAtDeadField)
+  record OfRecord(
+      Optional<RecordHeader> header,
+      Optional<Bytes> hiddenPayload,
+      Optional<StoredRecord> mapHeader,
+      long clockUnixMillis)
       implements ReplicaMetadata {
-    /** Makes a digest that does not say why it ends. */
-    public OfDigest(long liveCount, long hash, Optional<Bytes> coveredUntil) {
-      this(liveCount, hash, coveredUntil, /* endsAtDeadField= */ false);
+    public OfRecord(Optional<RecordHeader> header, Optional<Bytes> hiddenPayload) {
+      this(header, hiddenPayload, Optional.empty(), /* clockUnixMillis= */ 0);
     }
   }
 
   /**
-   * The metadata of a replica whose tombstone GC lags behind the clock; only sent for {@link
-   * RequestTrailer.Scope#RETAINED}.
+   * The digest of a page, or of a segment of a count.
    *
-   * @param forgottenByUnixSeconds the replica's GC horizon: it still has every tombstone and
-   *     expired record that had to be retained at that time
+   * @param hash covers the live fields and the map's header
+   * @param until the last field that is covered; empty if the map ends
+   * @param listedDead the dead fields, if they were asked for
    */
-  record Paused(ReplicaMetadata retained, long forgottenByUnixSeconds) implements ReplicaMetadata {}
-
-  /**
-   * A field of a map and the header of its record.
-   *
-   * @param hiddenPayload as in {@link OfRecord}
-   */
-  record FieldHeader(Bytes field, RecordHeader header, Optional<Bytes> hiddenPayload) {}
-
-  /**
-   * An acceptor's reply to a prepare or accept request. A granted prepare request is a promise.
-   *
-   * @param outbidBy the promised ballot that made the acceptor reject the request; {@link
-   *     RecordVersion#NONE} if the request is granted
-   * @param isComplete false if the replica may have lost promises or records of the shard
-   * @param accepted in a promise: the acceptor's state, with the last accepted log as the payload
-   *     and its ballot as the payload version
-   * @param digest in a promise: the record, with the {@link #hash} of its value as the payload
-   */
-  record Vote(
-      RecordVersion outbidBy,
-      boolean isComplete,
-      Optional<StoredRecord> accepted,
-      Optional<StoredRecord> digest)
-      implements ReplicaMetadata {}
+  record OfPage(
+      long liveCount,
+      long hash,
+      Optional<Bytes> until,
+      DeadFields dead,
+      List<StoredField> listedDead)
+      implements ReplicaMetadata {
+    /** Returns whether the two replicas are identical in this part of the map. */
+    public boolean agreesWith(OfPage other) {
+      return liveCount == other.liveCount
+          && hash == other.hash
+          && until.equals(other.until)
+          && dead.agreesWith(other.dead);
+    }
+  }
 
   /** The answer to {@link ReplicaRequest.ReadKey}. */
   record OfKey(KeyView view, LogStatus log, long clockUnixMillis) implements ReplicaMetadata {}
 
   /**
-   * The promise for a {@link ReplicaRequest.PrepareKey}.
+   * An acceptor's reply to a prepare or accept request.
    *
-   * @param holds how many writes of the accepted log the replica has stored
-   * @param view empty if it is too large
-   * @param recordLogs the status of each named record's own log
+   * @param outbidBy the promised ballot that made the acceptor reject the request; {@link
+   *     RecordVersion#NONE} if the request is granted
+   * @param isComplete false if the replica may have lost promises or records of the shard
+   * @param promise present if a prepare request is granted
    */
-  record KeyPromise(
-      Vote vote,
-      LogStatus.Holds holds,
+  record Vote(RecordVersion outbidBy, boolean isComplete, Optional<Promise> promise)
+      implements ReplicaMetadata {}
+
+  /**
+   * What an acceptor knows of a key when it promises.
+   *
+   * @param log the log that it has accepted last, in its stored form
+   * @param view empty if it is too large
+   * @param horizon requests up to this time may have been decided outside the log
+   */
+  record Promise(
+      LogStatus status,
+      Optional<Bytes> log,
       Optional<KeyView> view,
-      List<LogStatus> recordLogs,
-      long clockUnixMillis)
-      implements ReplicaMetadata {
-    public KeyPromise {
-      recordLogs = List.copyOf(recordLogs);
-    }
-  }
-
-  /** The promise for a record whose key has had an atomic update lately. */
-  record BesideKeyLog(Vote vote, LogStatus keyLog) implements ReplicaMetadata {}
-
-  /** The metadata of a read of a map or a field, with the replica's copy of the map's header. */
-  record UnderMapHeader(ReplicaMetadata ofRead, StoredRecord header) implements ReplicaMetadata {}
-
-  /** As {@link UnderMapHeader}, if the TTL in that header has passed by the replica's clock. */
-  record UnderExpiredMapHeader(UnderMapHeader read) implements ReplicaMetadata {}
+      RecordVersion horizon,
+      long clockUnixMillis) {}
 
   /**
    * The answer to {@link ReplicaRequest.ScanFields}.
    *
-   * @param highest a version that no scanned field exceeds, even after an unfinished
-   *     compare-and-set
-   * @param hasMoreNames whether the filter selects more of the scanned fields than one update
+   * @param highest a version that no scanned field exceeds
+   * @param latest the latest expiration of a scanned value that does not follow the map's TTL
+   * @param hasMoreFields whether the filter selects more of the scanned fields than one update
    *     rewrites
    * @param resumeAfter where to continue; empty at the end of the map
    */
   record OfFields(
-      RecordVersion highest, List<Bytes> names, boolean hasMoreNames, Optional<Bytes> resumeAfter)
-      implements ReplicaMetadata {
-    public OfFields {
-      names = List.copyOf(names);
-    }
-  }
+      RecordVersion highest,
+      Expiration latest,
+      List<StoredField> fields,
+      boolean hasMoreFields,
+      Optional<Bytes> resumeAfter)
+      implements ReplicaMetadata {}
 }

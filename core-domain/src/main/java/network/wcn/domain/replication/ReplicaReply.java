@@ -3,7 +3,6 @@ package network.wcn.domain.replication;
 import java.util.Optional;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.coordination.Coordination;
 
 /** How a call to a replica ended, for the {@link Coordination} that made it. */
@@ -19,30 +18,11 @@ public sealed interface ReplicaReply {
     return this instanceof Answered(StorageResponse.Refused(var refusal)) && refusal.kind() == kind;
   }
 
-  /** Returns the replica's copy of the header of the map that it has read, if it has one. */
-  default Optional<StoredRecord> mapHeader() {
-    return underMapHeader().map(ReplicaMetadata.UnderMapHeader::header);
-  }
-
-  /** Returns whether the TTL in the {@link #mapHeader} has passed by the replica's clock. */
-  default boolean hasMapExpired() {
-    return metadata().orElse(null) instanceof ReplicaMetadata.UnderExpiredMapHeader;
-  }
-
-  /** Returns this reply with only the metadata of the read itself. */
-  default ReplicaReply withoutMapHeader() {
-    Optional<ReplicaMetadata> ofRead = underMapHeader().map(ReplicaMetadata.UnderMapHeader::ofRead);
-    return ofRead.isPresent() && this instanceof Answered(StorageResponse.Succeeded succeeded)
-        ? new Answered(new StorageResponse.Succeeded(succeeded.answer(), ofRead))
-        : this;
-  }
-
-  private Optional<ReplicaMetadata.UnderMapHeader> underMapHeader() {
-    return switch (metadata().orElse(null)) {
-      case ReplicaMetadata.UnderMapHeader read -> Optional.of(read);
-      case ReplicaMetadata.UnderExpiredMapHeader(var read) -> Optional.of(read);
-      case null, default -> Optional.empty();
-    };
+  /** Returns the answer, unless the call has failed or was refused. */
+  default Optional<Answer> answer() {
+    return this instanceof Answered(StorageResponse.Succeeded succeeded)
+        ? Optional.of(succeeded.answer())
+        : Optional.empty();
   }
 
   /** Returns the metadata of a successful answer. */

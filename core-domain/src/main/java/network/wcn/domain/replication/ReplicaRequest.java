@@ -17,7 +17,6 @@ import network.wcn.domain.replication.RequestTrailer.Detail;
  * StorageRequest} that is sent.
  */
 public sealed interface ReplicaRequest {
-
   /**
    * Reads a record or a map.
    *
@@ -27,15 +26,38 @@ public sealed interface ReplicaRequest {
   record Read(Operation.Read operation, Optional<RequestTrailer.Read> metadata)
       implements ReplicaRequest {}
 
+  /** Reads a part of a map together with its digest. */
+  record ReadPage(Operation.MapRead operation, RequestTrailer.Page wanted)
+      implements ReplicaRequest {}
+
   /**
    * Stores a client's write.
    *
    * @param allowsLongLifetime whether a node has checked a lifetime of more than 30 days against
    *     the network's settings
+   * @param valueVersion as in {@link RequestTrailer.Write}
    */
-  record Write(Operation.Write operation, boolean allowsLongLifetime) implements ReplicaRequest {}
+  record Write(Operation.Write operation, boolean allowsLongLifetime, RecordVersion valueVersion)
+      implements ReplicaRequest {
+    public Write {
+      if (valueVersion.isAfter(operation.version())) {
+        throw new IllegalArgumentException("a TTL change is older than its value");
+      }
+    }
 
-  /** Merges a record that another replica holds, or that a compare-and-set has chosen. */
+    public Write(Operation.Write operation, boolean allowsLongLifetime) {
+      this(operation, allowsLongLifetime, RecordVersion.NONE);
+    }
+
+    /** Returns the record to merge, or empty if the write has version 0. */
+    public Optional<StoredRecord> incoming() {
+      return operation instanceof Operation.SetExp change && !valueVersion.isNone()
+          ? Optional.of(StoredRecord.renewal(valueVersion, change.expiration(), change.version()))
+          : operation.incoming();
+    }
+  }
+
+  /** Merges a record that another replica holds. */
   record Repair(RecordKey key, StoredRecord record) implements ReplicaRequest {
     /** Returns the plain write that comes closest to this repair. It has only one version. */
     public Operation.Write asWrite() {
@@ -49,26 +71,6 @@ public sealed interface ReplicaRequest {
     }
   }
 
-  /** A Paxos request about one record, which the replica answers with a vote. */
-  sealed interface Paxos extends ReplicaRequest {
-    RecordKey key();
-
-    RecordVersion ballot();
-  }
-
-  /** Paxos phase 1: asks for the promise to reject lower ballots, and for the last accepted log. */
-  record Prepare(RecordKey key, RecordVersion ballot) implements Paxos {}
-
-  /** Paxos phase 2: proposes a decision log, in its stored form. */
-  record Accept(RecordKey key, RecordVersion ballot, Bytes log) implements Paxos {}
-
-  /**
-   * Asks a record's only replica to run a whole compare-and-set.
-   *
-   * @param nowUnixSeconds the coordinator's time
-   */
-  record Decide(Operation.CompareAndSet operation, long nowUnixSeconds) implements ReplicaRequest {}
-
   /**
    * Lists a page of keys.
    *
@@ -81,20 +83,19 @@ public sealed interface ReplicaRequest {
    *
    * @param detail {@code FULL} for the values, or {@code DIGEST}
    */
-  record ReadKey(KeySelection selection, Detail detail, long nowUnixSeconds)
+  record ReadKey(KeySelection selection, Detail detail, long viewUnixMillis)
       implements ReplicaRequest {}
 
-  /** A Paxos request about a whole key. */
-  sealed interface KeyPaxos extends ReplicaRequest {
+  /** A Paxos request about a key. */
+  sealed interface Paxos extends ReplicaRequest {
     MapKey key();
 
     RecordVersion ballot();
   }
 
   /** Asks for the promise to reject lower ballots, and for the records at the given time. */
-  record PrepareKey(
-      KeySelection selection, RecordVersion ballot, Detail detail, long viewUnixMillis)
-      implements KeyPaxos {
+  record Prepare(KeySelection selection, RecordVersion ballot, Detail detail, long viewUnixMillis)
+      implements Paxos {
     @Override
     public MapKey key() {
       return selection.key();
@@ -107,22 +108,18 @@ public sealed interface ReplicaRequest {
    * @param completesQuorum whether enough others have accepted it that this replica's vote makes it
    *     chosen. If the replica grants that vote, it commits the log at once
    */
-  record AcceptKey(MapKey key, RecordVersion ballot, Bytes log, boolean completesQuorum)
-      implements KeyPaxos {
-    public AcceptKey(MapKey key, RecordVersion ballot, Bytes log) {
+  record Accept(MapKey key, RecordVersion ballot, Bytes log, boolean completesQuorum)
+      implements Paxos {
+    public Accept(MapKey key, RecordVersion ballot, Bytes log) {
       this(key, ballot, log, /* completesQuorum= */ false);
     }
   }
 
   /** Stores a chosen log and all of its writes in one batch. */
-  record CommitKey(MapKey key, RecordVersion ballot, Bytes log) implements KeyPaxos {}
+  record Commit(MapKey key, RecordVersion ballot, Bytes log) implements Paxos {}
 
-  /**
-   * Asks a key's only replica to run a whole atomic update.
-   *
-   * @param nowUnixSeconds the coordinator's time
-   */
-  record DecideKey(Operation.UpdateKey operation, long nowUnixSeconds) implements ReplicaRequest {}
+  /** Asks a key's only replica to run a whole compare-and-set or atomic update. */
+  record Decide(Operation operation, boolean isNative) implements ReplicaRequest {}
 
   /** Asks which fields a change of the whole map has to rewrite, beginning after a field. */
   record ScanFields(MapKey map, FieldFilter filter, Optional<Bytes> after)

@@ -1,11 +1,11 @@
 package network.wcn.domain.replication;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.reads.PageLimits;
 
 /**
  * Extra data that nodes of this implementation append to a request, to compare and repair replicas
@@ -13,18 +13,25 @@ import network.wcn.domain.replication.reads.PageLimits;
  */
 public sealed interface RequestTrailer {
   /**
-   * Asks for {@link ReplicaMetadata} beside the answer.
+   * Asks for a record's {@link ReplicaMetadata} beside the answer. For other reads it only sets the
+   * time.
    *
-   * @param detail how much of the answer itself is wanted
-   * @param nowUnixSeconds the time at which all replicas decide what has expired
-   * @param scope what a replica may leave out
+   * @param nowUnixSeconds the time at which the answer has to be live
    */
-  record Read(Detail detail, long nowUnixSeconds, Scope scope) implements RequestTrailer {
-    /** Asks with {@link Scope#ALL}. */
-    public Read(Detail detail, long nowUnixSeconds) {
-      this(detail, nowUnixSeconds, Scope.ALL);
-    }
-  }
+  record Read(Detail detail, long nowUnixSeconds, Scope scope) implements RequestTrailer {}
+
+  /**
+   * Asks for the {@link ReplicaMetadata.OfPage} of a page or a count.
+   *
+   * @param detail {@code FULL} for the page, {@code HEADERS} for the page without values, and
+   *     {@code DIGEST} for none
+   * @param isCount whether to count a segment of the map, whatever number of fields is asked for
+   * @param listsDead whether deleted and expired fields are listed too
+   * @param viewUnixMillis present for an atomic step, which needs the fields' own expirations at
+   *     that time. Otherwise the replica's clock decides, so equal digests show a majority's clocks
+   */
+  record Page(Detail detail, boolean isCount, boolean listsDead, OptionalLong viewUnixMillis)
+      implements RequestTrailer {}
 
   /**
    * Marks a repair, and carries the versions of both the payload and the expiration, because the
@@ -33,77 +40,57 @@ public sealed interface RequestTrailer {
   record Repair(RecordHeader header) implements RequestTrailer {}
 
   /**
-   * Turns a read into a Paxos request for a compare-and-set of the same record.
+   * Says what a node knows about a client's write.
    *
-   * @param log the log to accept; empty in a prepare request
+   * @param allowsLongLifetime whether the network's settings allow its lifetime of over 30 days
+   * @param valueVersion for a TTL change, the value to which it applies; otherwise {@link
+   *     RecordVersion#NONE}
    */
-  record Ballot(RecordVersion number, Optional<Bytes> log) implements RequestTrailer {
-    public Ballot {
-      if (number.isNone()) {
+  record Write(boolean allowsLongLifetime, RecordVersion valueVersion) implements RequestTrailer {}
+
+  /**
+   * Turns a read of a key into a request for its {@link KeyView}.
+   *
+   * @param ballot the ballot to promise, or {@link RecordVersion#NONE} for a read
+   */
+  record View(RecordVersion ballot, Detail detail, long viewUnixMillis) implements RequestTrailer {}
+
+  /** Turns a read of a key into the request to accept or commit its log. */
+  record Log(RecordVersion ballot, Bytes log, Stage stage) implements RequestTrailer {
+    /** How far a log has come. */
+    public enum Stage {
+      PROPOSED,
+      /** So many have accepted it that this replica's vote makes it chosen. */
+      COMPLETES_QUORUM,
+      CHOSEN
+    }
+
+    public Log {
+      if (ballot.isNone()) {
         throw new IllegalArgumentException("a ballot is above 0");
       }
     }
   }
 
-  /** Says that the network's settings allow this write's lifetime of more than 30 days. */
-  record LongLifetime() implements RequestTrailer {}
+  /** Asks a key's only replica to run a whole compare-and-set or atomic update. */
+  record Decide(boolean isNative) implements RequestTrailer {}
+
+  /** Asks for the fields of a map that {@code filter} selects, beginning after a field. */
+  record FieldScan(FieldFilter filter, Optional<Bytes> after) implements RequestTrailer {}
 
   /** How much of an answer is wanted. */
   enum Detail {
     /** The answer, and metadata for everything in it. */
     FULL,
-    /** An empty answer, and the headers of everything that would be in it. */
+    /** No values, but the headers of their records. */
     HEADERS,
-    /** An empty answer, and a hash over those headers. */
+    /** Only hashes. */
     DIGEST
   }
 
-  /**
-   * What a replica may leave out. A replica that does not support scopes answers as for {@link
-   * #ALL}, which is always usable.
-   */
+  /** Whether a replica sends a value that has expired. */
   enum Scope {
-    /**
-     * Nothing is left out: expired values are sent and count towards a page's size, and a count
-     * covers the whole map.
-     */
     ALL,
-    /** Expired values are neither sent nor counted as bytes of a page; their headers are. */
-    LIVE,
-    /** Only a digest of headers is wanted, over at most {@link PageLimits#maxCounted} fields. */
-    COUNT,
-    /**
-     * As {@link #ALL}, but a replica whose tombstone GC lags behind the clock also returns the
-     * overdue tombstones and expired records that it still has, in a {@link
-     * ReplicaMetadata.Paused}.
-     */
-    RETAINED;
-
-    /** Returns whether expired values are sent. */
-    public boolean showsExpiredValues() {
-      return this == ALL || this == RETAINED;
-    }
+    LIVE
   }
-
-  /**
-   * Turns a read of a key into a Paxos request for an atomic update of that key.
-   *
-   * @param detail the form in which a promise returns the records. In an accept request, {@code
-   *     FULL} says that it completes a quorum
-   * @param log the log to accept or commit; empty in a prepare request
-   */
-  record KeyBallot(
-      RecordVersion number,
-      Detail detail,
-      long viewUnixMillis,
-      Optional<Bytes> log,
-      boolean isChosen)
-      implements RequestTrailer {
-    public KeyBallot {
-      var unused = new Ballot(number, log); // Validates the arguments.
-    }
-  }
-
-  /** Asks for the names of a map's fields that {@code filter} selects, beginning after a field. */
-  record FieldScan(FieldFilter filter, Optional<Bytes> after) implements RequestTrailer {}
 }

@@ -27,7 +27,7 @@ public record StorageRequest(
    */
   public Optional<StoredRecord> incoming() {
     return switch (ReplicaMessages.fromWire(this).orElse(null)) {
-      case ReplicaRequest.Write write -> write.operation().incoming();
+      case ReplicaRequest.Write write -> write.incoming();
       case ReplicaRequest.Repair repair -> Optional.of(repair.record());
       case null, default -> Optional.empty();
     };
@@ -35,6 +35,6 @@ public record StorageRequest(
 
   /** Returns whether this is an {@link Operation.Extension}, or a step of one. */
   public boolean isExtension() {
-    return operation instanceof Operation.Extension || ReplicaMessages.isPaxos(this);
+    return operation instanceof Operation.Extension;
   }
 }

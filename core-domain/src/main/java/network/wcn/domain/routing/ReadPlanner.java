@@ -38,6 +38,9 @@ public final class ReadPlanner {
       return plan(
           new Operation.GetExp(conditional.recordKey()), replicas, routes, () -> FIXED_TURN);
     }
+    if (operation instanceof Operation.SetExp change) {
+      return plan(new Operation.Get(change.recordKey()), replicas, routes, nextTurn);
+    }
     if (operation instanceof Operation.OfKey atomic) {
       IntSupplier turn = atomic.isConditional() ? () -> FIXED_TURN : nextTurn;
       return plan(ReadLatency.comparableTo(atomic), replicas, routes, turn);

@@ -1,8 +1,6 @@
 package network.wcn.domain.switching;
 
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
-import network.wcn.domain.replica.ReferenceOrigin;
 
 /**
  * The progress of a database copy. Each phase is one pass over all shards, in ascending order.
@@ -51,10 +49,5 @@ public record CopyProgress(Phase phase, int nextShard, long savedAtUnixSeconds) 
   /** Returns whether a server may open the copy. Until then, it may lack acknowledged writes. */
   public boolean isComplete() {
     return phase == Phase.COMPLETE;
-  }
-
-  /** Returns the origin of a complete copy, which has no tombstones from before it was complete. */
-  public ReferenceOrigin origin() {
-    return ReferenceOrigin.of(ShardSet.ALL, savedAtUnixSeconds);
   }
 }

@@ -2,17 +2,12 @@ package network.wcn.domain.transfer;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ReplicaSet;
@@ -28,15 +23,13 @@ import network.wcn.domain.record.StoredRecord;
  * Decides which records of some shards go into a network backup.
  *
  * <p>The backup reads every reachable replica, and needs a majority of each shard. So it contains
- * all writes that were acknowledged before it began. As in a {@link ShardCopy}, an old value that a
- * majority lacks is left out. Each distinct state of a record is stored once, and the restore
- * merges them.
+ * all writes that were acknowledged before it began. Each distinct state of a record is stored
+ * once, and the restore merges them.
  *
  * <p>Not thread-safe.
  */
 public final class BackupCopy {
   private final SortedMap<Integer, ShardSet> sources = new TreeMap<>();
-  private final Map<ShardId, ShardCopy> copies = new HashMap<>();
   private final Set<State> storedStates = new HashSet<>();
   private final long nowUnixSeconds;
 
@@ -60,17 +53,9 @@ public final class BackupCopy {
   /**
    * Plans the copy. Returns empty if a shard has no majority without the slots that have {@code
    * failed}.
-   *
-   * @param vouchedSeconds the time up to which the replica in a slot vouches for a shard's deletes
-   * @param mayLackTombstones whether a source runs the reference, or has recently copied from it
    */
   public static Optional<BackupCopy> of(
-      Keyspace keyspace,
-      ShardSet shards,
-      Set<Integer> failed,
-      ToLongBiFunction<Integer, ShardId> vouchedSeconds,
-      boolean mayLackTombstones,
-      long nowUnixSeconds) {
+      Keyspace keyspace, ShardSet shards, Set<Integer> failed, long nowUnixSeconds) {
     BackupCopy backup = new BackupCopy(nowUnixSeconds);
     for (ShardId shard : shards.stream().toList()) {
       ReplicaSet replicas = keyspace.replicas(shard);
@@ -79,24 +64,6 @@ public final class BackupCopy {
       if (sourceSlots.size() < replicas.majority()) {
         return Optional.empty();
       }
-      ShardTransfer transfer =
-          new ShardTransfer(
-              List.of(new ShardSet.Range(shard, shard)),
-              OptionalInt.empty(),
-              replicas.slots(),
-              ShardTransfer.Purpose.JOIN);
-      Map<ShardCopy.Pass, Long> vouched = new HashMap<>();
-      for (int slot : sourceSlots) {
-        vouched.put(new ShardCopy.Pass.Copy(slot), vouchedSeconds.applyAsLong(slot, shard));
-      }
-      backup.copies.put(
-          shard,
-          new ShardCopy(
-              new TransferSchedule.Attempt(0, transfer, sourceSlots),
-              vouched,
-              mayLackTombstones,
-              /* receivesWrites= */ false,
-              nowUnixSeconds));
       for (int slot : sourceSlots) {
         backup.sources.computeIfAbsent(
             slot, unused -> shards.filter(each -> keyspace.replicas(each).contains(slot)));
@@ -112,12 +79,11 @@ public final class BackupCopy {
     return Collections.unmodifiableSortedMap(sources);
   }
 
-  /** Handles a record that {@code source} has sent, and returns what goes into the backup. */
-  public Optional<StoredRecord> toStore(int source, RecordKey key, StoredRecord record) {
-    ShardCopy copy = Objects.requireNonNull(copies.get(ShardId.of(key.key())));
-    return copy.toStore(new ShardCopy.Pass.Copy(source), key, record)
-        .filter(kept -> storedStates.add(stateOf(key, kept)))
-        .map(kept -> withPurgePending(key, kept));
+  /** Handles a record that a source has sent, and returns what goes into the backup. */
+  public Optional<StoredRecord> toStore(RecordKey key, StoredRecord record) {
+    return storedStates.add(stateOf(key, record))
+        ? Optional.of(withPurgePending(key, record))
+        : Optional.empty();
   }
 
   private static State stateOf(RecordKey key, StoredRecord record) {

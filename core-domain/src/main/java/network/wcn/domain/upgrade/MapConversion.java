@@ -5,10 +5,12 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldFilter;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
@@ -16,26 +18,21 @@ import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.KeyView;
-import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.paxos.KeyLog;
+import network.wcn.domain.replication.paxos.KeyState;
 import network.wcn.domain.replication.paxos.KeyStep;
 import network.wcn.domain.replication.paxos.KeyWrites;
 import network.wcn.domain.replication.paxos.ScannedFields;
 
 /**
- * The atomic update that moves a map's TTL into its header. The TTL comes from its {@link
- * TtlNotes}, or from a header of format 1. Either way the fields have copies of it, which the next
- * change of the TTL removes.
+ * The atomic step that moves a map's TTL into its header. The TTL comes from its {@link TtlNotes},
+ * or from a header of format 1. Either way the fields have copies of it, which the next change of
+ * the TTL removes.
  *
  * <p>It always leaves a header, if only a tombstone, because notes do not count beside one.
  *
- * @param view the records of {@link TtlNotes#selection}
- * @param nowUnixMillis the replicas' time
  * @see "docs/internals/map-ttls.md#conversion"
  */
-public record MapConversion(TtlNotes notes, KeyLog log, KeyView view, long nowUnixMillis)
-    implements KeyStep {
+public record MapConversion(TtlNotes notes) implements KeyStep {
 
   /** Returns the map that a stored record may need converted. */
   public static Optional<MapKey> candidateOf(
@@ -56,24 +53,40 @@ public record MapConversion(TtlNotes notes, KeyLog log, KeyView view, long nowUn
   }
 
   @Override
-  public Optional<FieldFilter> filter() {
-    long now = nowUnixMillis / 1_000;
+  public KeySelection selection() {
+    return notes.selection();
+  }
+
+  @Override
+  public Optional<FieldFilter> filter(KeyState state) {
     // The scan selects no field. It finds the highest version, up to which the TTL applies.
-    return view.header().map(header -> isOld(header, now)).orElse(true)
-        ? Optional.of(new FieldFilter(MapHeader.NONE, RecordVersion.NONE, 0, now))
+    return state
+            .view()
+            .header()
+            .map(header -> isOld(header, state.nowMillis() / 1_000))
+            .orElse(true)
+        ? Optional.of(new FieldFilter.UpTo(RecordVersion.NONE))
         : Optional.empty();
   }
 
   @Override
-  public Proposal decide(Optional<ScannedFields> found) {
-    StorageResponse done = StorageResponse.of(Answer.Done.INSTANCE);
-    if (found.isEmpty()) {
-      return new Proposal(log.withoutWrites(), done);
+  public Proposal decide(KeyState state, Optional<ScannedFields> found) {
+    KeyWrites writes = new KeyWrites(selection(), state);
+    if (found.isPresent()) {
+      KeySnapshot snapshot = state.view().snapshotAt(state.nowMillis());
+      MapState map = state.map();
+      Optional<HeaderTtl> copied =
+          Optional.of(copiedTtl(state, snapshot))
+              .filter(Expiration::isExplicit)
+              .map(ttl -> new HeaderTtl(ttl, found.get().highest(), /* hasCopies= */ true));
+      writes.setHeader(map.header().isSet(), copied.or(map::ttl));
+      markOwnTtls(snapshot, writes);
     }
-    RecordVersion now = new RecordVersion(nowUnixMillis * 1_000);
-    KeySnapshot snapshot = view.snapshotAt(nowUnixMillis);
-    KeyWrites writes = new KeyWrites(notes.selection(), view, now, nowUnixMillis);
-    writes.convert(copiedTtl(snapshot), found.get());
+    return new Proposal(writes.toLog(), Answer.Done.INSTANCE);
+  }
+
+  /** Makes the fields' own TTLs exact, which tells them from rounded copies. */
+  private void markOwnTtls(KeySnapshot snapshot, KeyWrites writes) {
     List<Bytes> names = notes.inexactFields();
     for (int i = 1; i <= names.size(); i++) {
       Optional<Expiration> stored = snapshot.named().get(i).map(LiveRecord::expiration);
@@ -83,15 +96,14 @@ public record MapConversion(TtlNotes notes, KeyLog log, KeyView view, long nowUn
         writes.edit(i, new KeyChange.Expire(Expiration.ofUnixMillis(stored.get().unixMillis())));
       }
     }
-    return new Proposal(log.withWrites(writes.toRecords(), now), done);
   }
 
   /** A TTL that has passed is left out, because newer fields may have been written since. */
-  private Expiration copiedTtl(KeySnapshot snapshot) {
+  private Expiration copiedTtl(KeyState state, KeySnapshot snapshot) {
     Expiration ttl =
-        view.header().isEmpty()
+        state.view().header().isEmpty()
             ? notes.ttlOf(snapshot.leading())
             : snapshot.header().hasHeaderTtl() ? Expiration.NEVER : snapshot.header().expiration();
-    return ttl.unixMillis() > nowUnixMillis ? ttl : Expiration.NEVER;
+    return ttl.unixMillis() > state.nowMillis() ? ttl : Expiration.NEVER;
   }
 }

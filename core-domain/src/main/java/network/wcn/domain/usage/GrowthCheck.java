@@ -4,14 +4,13 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.paxos.DecisionLog;
 import network.wcn.domain.verified.SignedRecord;
 
 /**
@@ -79,18 +78,18 @@ record GrowthCheck(Operation operation, Operation.Set write, Refusal refusal) {
   private static boolean conditionMayHold(
       Operation.CompareAndSet request, Optional<LiveRecord> stored) {
     Condition condition = request.condition();
-    return DecisionLog.holds(
-        condition.equals(Condition.UNUSED) ? Condition.ABSENT : condition,
-        stored.map(live ->
-            DecisionLog.digestOf(
-                StoredRecord.value(live.value(), live.expiration(), live.version()))));
+    return (condition.equals(Condition.UNUSED) ? Condition.ABSENT : condition)
+        .holdsFor(
+            stored.map(live ->
+                new LiveRecord(
+                    KeySnapshot.digestOf(live.value()), live.expiration(), live.version())));
   }
 
   /**
    * Returns a request with the same ID that cannot be applied. The client's own request must not
    * run, because its condition could hold by then. Nor may the node simply answer with a conflict,
-   * because only the {@link DecisionLog} knows whether an earlier attempt was applied. The expected
-   * version is kept, so that an expired record is deleted as after any other conflict.
+   * because only the key's log knows whether an earlier attempt was applied. The expected version
+   * is kept, so that an expired record is deleted as after any other conflict.
    */
   private static Operation conflictOf(Operation.CompareAndSet request) {
     Condition condition = request.condition();

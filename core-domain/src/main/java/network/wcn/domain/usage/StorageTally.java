@@ -72,11 +72,7 @@ public final class StorageTally {
       }
       MapState map = maps.apply(field.map());
       Entry entry = of(key, map.header().appliedTo(record));
-      return map.ttl()
-          .map(ttl ->
-              entry.endingAt(
-                  ttl.effective(entry.header.payloadVersion(), entry.header.expiration())))
-          .orElse(entry);
+      return entry.endingAt(map.plainExpirationOf(entry.header));
     }
 
     private Entry endingAt(Expiration end) {

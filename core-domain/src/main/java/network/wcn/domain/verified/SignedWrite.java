@@ -51,9 +51,13 @@ public record SignedWrite(RecordKey key, StoredRecord incoming) implements Guard
     return reply
                 instanceof
                 ReplicaReply.Answered(StorageResponse.Succeeded(var unused, var metadata))
-            && metadata.orElse(null) instanceof ReplicaMetadata.OfRecord(var header, var envelope)
-        ? header.flatMap(stored ->
-            envelope.map(bytes -> new LiveRecord(bytes, stored.expiration(), stored.version())))
+            && metadata.orElse(null) instanceof ReplicaMetadata.OfRecord record
+        ? record
+            .header()
+            .flatMap(stored ->
+                record
+                    .hiddenPayload()
+                    .map(bytes -> new LiveRecord(bytes, stored.expiration(), stored.version())))
         : Optional.empty();
   }
 }

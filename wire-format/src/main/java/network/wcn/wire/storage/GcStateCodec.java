@@ -17,9 +17,10 @@ import network.wcn.wire.postcard.PostcardWriter;
 
 /**
  * Encodes and decodes a database's file {@code GC}. It holds the format (1), five u64, an optional
- * history as in the protocol, its fetch times, and the big-endian XXH3-64 of all preceding bytes.
- * The five numbers are the GC clock, the size of a clock jump that is not yet accepted, the running
- * time since that jump, the expiry time, and the time up to which GC has run.
+ * history as in the protocol, its peers' fetch times and then their settled times, and the
+ * big-endian XXH3-64 of all preceding bytes. The five numbers are the GC clock, the size of a clock
+ * jump that is not yet accepted, the running time since that jump, the expiry time, and the time up
+ * to which GC has run.
  *
  * @see "docs/internals/protocol.md#full-repair"
  */
@@ -38,7 +39,7 @@ public final class GcStateCodec {
           out.u64(state.expiredBySeconds());
           out.u64(state.gcHorizonSeconds());
           out.option(state.history(), GcStateCodec::writeHistory);
-          state.history().ifPresent(history -> writeFetchTimes(out, history));
+          state.history().ifPresent(history -> writeTimes(out, history));
         });
     return content.concat(ReplicaMetadata.hash(content));
   }
@@ -58,7 +59,7 @@ public final class GcStateCodec {
         new GcClock(in.u64(), in.u64(), in.u64()),
         in.u64(),
         in.u64(),
-        in.option(GcStateCodec::readHistory).map(history -> withFetchTimes(in, history)));
+        in.option(GcStateCodec::readHistory).map(history -> withTimes(in, history)));
   }
 
   static void writeHistory(PostcardWriter out, RepairHistory history) {
@@ -83,28 +84,23 @@ public final class GcStateCodec {
         in.u64(),
         in.bool(),
         readMap(
-            in, peer -> new RepairHistory.Peer(peer.u64(), 0, peer.u64(), peer.u32(), peer.bool())),
+            in,
+            peer -> new RepairHistory.Peer(peer.u64(), 0, peer.u64(), 0, peer.u32(), peer.bool())),
         in.u64(),
         in.u64(),
         in.u64());
   }
 
-  /** Release 0.6.0 ignores this part of the file. */
-  private static void writeFetchTimes(PostcardWriter out, RepairHistory history) {
-    if (history.peers().values().stream().anyMatch(peer -> peer.fetchedSeconds() != 0)) {
-      history.peers().values().forEach(peer -> out.u64(peer.fetchedSeconds()));
-    }
+  private static void writeTimes(PostcardWriter out, RepairHistory history) {
+    history.peers().values().forEach(peer -> out.u64(peer.fetchedSeconds()));
+    history.peers().values().forEach(peer -> out.u64(peer.settledSeconds()));
   }
 
-  /**
-   * Returns {@code history} with the times that {@link #writeFetchTimes} wrote, if there are any.
-   */
-  private static RepairHistory withFetchTimes(PostcardReader in, RepairHistory history) {
-    if (in.remaining() == 0) {
-      return history;
-    }
+  /** Adds the times that {@link #writeTimes} wrote. An earlier release's file ends sooner. */
+  private static RepairHistory withTimes(PostcardReader in, RepairHistory history) {
     SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>(history.peers());
-    peers.replaceAll((unused, peer) -> peer.withFetchedSeconds(in.u64()));
+    peers.replaceAll((unused, peer) -> peer.withFetchedSeconds(in.remaining() == 0 ? 0 : in.u64()));
+    peers.replaceAll((unused, peer) -> peer.withSettledSeconds(in.remaining() == 0 ? 0 : in.u64()));
     return history.withPeers(peers);
   }
 

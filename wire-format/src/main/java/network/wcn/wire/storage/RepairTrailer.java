@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
@@ -20,18 +21,22 @@ import network.wcn.wire.postcard.PostcardWriter;
  *
  * @param fetchedSeconds one fetch time for each peer in the message's history
  * @param missed in a check-in, the reported shards and the fetched mark
+ * @param settledSeconds likewise one time for each peer
  */
 record RepairTrailer(
-    List<Long> fetchedSeconds, Optional<ServerReleases> releases, MissedShards missed) {
+    List<Long> fetchedSeconds,
+    Optional<ServerReleases> releases,
+    MissedShards missed,
+    List<Long> settledSeconds) {
   static RepairTrailer of(
       Optional<RepairHistory> history, Optional<ServerReleases> releases, MissedShards missed) {
+    List<RepairHistory.Peer> peers =
+        history.stream().flatMap(known -> known.peers().values().stream()).toList();
     return new RepairTrailer(
-        history.stream()
-            .flatMap(known -> known.peers().values().stream())
-            .map(RepairHistory.Peer::fetchedSeconds)
-            .toList(),
+        peers.stream().map(RepairHistory.Peer::fetchedSeconds).toList(),
         releases,
-        missed);
+        missed,
+        peers.stream().map(RepairHistory.Peer::settledSeconds).toList());
   }
 
   void write(PostcardWriter out) {
@@ -42,6 +47,7 @@ record RepairTrailer(
           body.list(fetchedSeconds, PostcardWriter::u64);
           body.option(releases, RepairTrailer::writeReleases);
           writeMissed(body, missed);
+          body.list(settledSeconds, PostcardWriter::u64);
         });
   }
 
@@ -59,8 +65,10 @@ record RepairTrailer(
                     body.list(1, PostcardReader::u64),
                     body.option(in ->
                         new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease))),
-                    body.remaining() == 0 ? MissedShards.NONE : readMissed(body)))
-        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty(), MissedShards.NONE));
+                    body.remaining() == 0 ? MissedShards.NONE : readMissed(body),
+                    body.remaining() == 0 ? List.of() : body.list(1, PostcardReader::u64)))
+        .orElseGet(
+            () -> new RepairTrailer(List.of(), Optional.empty(), MissedShards.NONE, List.of()));
   }
 
   static void writeMissed(PostcardWriter out, MissedShards missed) {
@@ -85,14 +93,24 @@ record RepairTrailer(
     }
   }
 
-  /** Returns {@code history} with the fetch times, if there is one for each of its peers. */
+  /** Returns {@code history} with those times of which there is one for each of its peers. */
   RepairHistory addTo(RepairHistory history) {
-    if (fetchedSeconds.size() != history.peers().size()) {
+    return withTimes(
+        withTimes(history, fetchedSeconds, RepairHistory.Peer::withFetchedSeconds),
+        settledSeconds,
+        RepairHistory.Peer::withSettledSeconds);
+  }
+
+  private static RepairHistory withTimes(
+      RepairHistory history,
+      List<Long> seconds,
+      BiFunction<RepairHistory.Peer, Long, RepairHistory.Peer> setter) {
+    if (seconds.size() != history.peers().size()) {
       return history;
     }
-    Iterator<Long> times = fetchedSeconds.iterator();
+    Iterator<Long> times = seconds.iterator();
     SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>(history.peers());
-    peers.replaceAll((unused, peer) -> peer.withFetchedSeconds(times.next()));
+    peers.replaceAll((unused, peer) -> setter.apply(peer, times.next()));
     return history.withPeers(peers);
   }
 }

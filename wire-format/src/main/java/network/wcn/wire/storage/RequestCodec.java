@@ -15,6 +15,7 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
@@ -22,24 +23,26 @@ import network.wcn.wire.postcard.PostcardWriter;
 final class RequestCodec {
   private static final int READ = 0;
   private static final int REPAIR = 1;
-  private static final int BALLOT = 2;
-  private static final int LONG_LIFETIME = 3;
 
-  /**
-   * The trailer kind of a key's ballot. One of the operations in {@link ExtensionCodec} has the
-   * same number. That is unambiguous, because a key's ballot only ever follows such an operation.
-   */
-  private static final int KEY_BALLOT = 4;
+  /** A write whose lifetime of over 30 days is allowed. Kind 2 is retired. */
+  private static final int LONG_WRITE = 3;
 
-  /** Follows an operation too, as {@link #KEY_BALLOT} does. */
-  private static final int FIELD_SCAN = 5;
+  // Kinds 4 to 7 are the operations in ExtensionCodec, which use the same trailer.
+  private static final int WRITE = 8;
+  private static final int PAGE = 9;
+  private static final int VIEW = 10;
+  private static final int LOG = 11;
+  private static final int DECIDE = 12;
+  private static final int FIELD_SCAN = 13;
 
-  /** The index of a detail is its number on the wire. */
+  /** The index of each constant is its number on the wire. */
   private static final List<Detail> DETAILS = List.of(Detail.FULL, Detail.HEADERS, Detail.DIGEST);
 
-  /** The index of a scope is its number on the wire. The first scope is encoded by omitting it. */
-  private static final List<Scope> SCOPES =
-      List.of(Scope.ALL, Scope.LIVE, Scope.COUNT, Scope.RETAINED);
+  private static final List<RequestTrailer.Log.Stage> STAGES =
+      List.of(
+          RequestTrailer.Log.Stage.PROPOSED,
+          RequestTrailer.Log.Stage.COMPLETES_QUORUM,
+          RequestTrailer.Log.Stage.CHOSEN);
 
   private RequestCodec() {}
 
@@ -108,44 +111,55 @@ final class RequestCodec {
         out.variant(READ);
         out.variant(DETAILS.indexOf(detail));
         out.u64(nowUnixSeconds);
-        if (scope != Scope.ALL) {
-          out.u8(SCOPES.indexOf(scope));
-        }
+        out.bool(scope == Scope.LIVE);
       }
-      case RequestTrailer.Ballot(var number, var log) -> {
-        out.variant(BALLOT);
-        out.u64(number.micros());
-        out.option(log, PostcardWriter::bytes);
-      }
-      case RequestTrailer.KeyBallot(
-              var number,
-              var detail,
-              long millis,
-              var log,
-              boolean isChosen) -> {
-        out.variant(KEY_BALLOT);
-        out.u64(number.micros());
-        out.variant(DETAILS.indexOf(detail));
-        out.u64(millis);
-        out.option(log, PostcardWriter::bytes);
-        out.bool(isChosen);
-      }
-      case RequestTrailer.FieldScan scan -> {
-        out.variant(FIELD_SCAN);
-        KeyCodec.writeScan(out, scan);
-      }
-      case RequestTrailer.LongLifetime unused -> out.variant(LONG_LIFETIME);
       case RequestTrailer.Repair(var header) -> {
         out.variant(REPAIR);
         RecordCodec.writeHeader(out, header);
+      }
+      case RequestTrailer.Write(boolean allowsLongLifetime, var valueVersion) -> {
+        out.variant(allowsLongLifetime ? LONG_WRITE : WRITE);
+        out.u64(valueVersion.micros());
+      }
+      case RequestTrailer.Page(
+              var detail,
+              boolean isCount,
+              boolean listsDead,
+              var viewUnixMillis) -> {
+        out.variant(PAGE);
+        out.variant(DETAILS.indexOf(detail));
+        out.bool(isCount);
+        out.bool(listsDead);
+        out.optionalU64(viewUnixMillis);
+      }
+      case RequestTrailer.View(var ballot, var detail, long viewUnixMillis) -> {
+        out.variant(VIEW);
+        out.u64(ballot.micros());
+        out.variant(DETAILS.indexOf(detail));
+        out.u64(viewUnixMillis);
+      }
+      case RequestTrailer.Log(var ballot, var log, var stage) -> {
+        out.variant(LOG);
+        out.u64(ballot.micros());
+        out.bytes(log);
+        out.variant(STAGES.indexOf(stage));
+      }
+      case RequestTrailer.Decide(boolean isNative) -> {
+        out.variant(DECIDE);
+        out.bool(isNative);
+      }
+      case RequestTrailer.FieldScan(var filter, var after) -> {
+        out.variant(FIELD_SCAN);
+        KeyViewCodec.writeFilter(out, filter);
+        out.option(after, PostcardWriter::bytes);
       }
     }
   }
 
   /** Decodes a trailer's body, and returns {@code plain} combined with it. */
   static StorageRequest readTrailer(PostcardReader in, StorageRequest plain) {
-    int kind = in.variant(ExtensionCodec.UPDATE_KEY + 1);
-    if (kind <= LONG_LIFETIME) {
+    int kind = in.variant(FIELD_SCAN + 1);
+    if (kind < ExtensionCodec.COMPARE_AND_SET || kind > ExtensionCodec.UPDATE_KEY) {
       return new StorageRequest(
           plain.operation(), plain.keyspaceVersion(), Optional.of(readTrailer(in, kind)));
     }
@@ -160,25 +174,29 @@ final class RequestCodec {
   private static RequestTrailer readTrailer(PostcardReader in, int kind) {
     return switch (kind) {
       case READ ->
-          new RequestTrailer.Read(DETAILS.get(in.variant(DETAILS.size())), in.u64(), readScope(in));
-      case KEY_BALLOT ->
-          new RequestTrailer.KeyBallot(
-              RecordCodec.readVersion(in),
-              DETAILS.get(in.variant(DETAILS.size())),
+          new RequestTrailer.Read(
+              readDetail(in),
               in.u64(),
-              in.option(PostcardReader::bytes),
-              in.bool());
-      case FIELD_SCAN -> KeyCodec.readScan(in);
-      case LONG_LIFETIME -> new RequestTrailer.LongLifetime();
+              in.remaining() > 0 && in.u8() == 1 ? Scope.LIVE : Scope.ALL);
       case REPAIR -> new RequestTrailer.Repair(RecordCodec.readHeader(in));
-      default ->
-          new RequestTrailer.Ballot(RecordCodec.readVersion(in), in.option(PostcardReader::bytes));
+      case LONG_WRITE, WRITE ->
+          new RequestTrailer.Write(
+              kind == LONG_WRITE,
+              in.remaining() > 0 ? RecordCodec.readVersion(in) : RecordVersion.NONE);
+      case PAGE -> new RequestTrailer.Page(readDetail(in), in.bool(), in.bool(), in.optionalU64());
+      case VIEW -> new RequestTrailer.View(RecordCodec.readVersion(in), readDetail(in), in.u64());
+      case LOG ->
+          new RequestTrailer.Log(
+              RecordCodec.readVersion(in), in.bytes(), STAGES.get(in.variant(STAGES.size())));
+      case DECIDE -> new RequestTrailer.Decide(in.bool());
+      case FIELD_SCAN ->
+          new RequestTrailer.FieldScan(
+              KeyViewCodec.readFilter(in), in.option(PostcardReader::bytes));
+      default -> throw new MalformedMessageException("unknown kind of request trailer: " + kind);
     };
   }
 
-  /** Reads the scope. A missing or unknown scope means {@link Scope#ALL}. */
-  private static Scope readScope(PostcardReader in) {
-    int number = in.remaining() == 0 ? 0 : in.u8();
-    return number < SCOPES.size() ? SCOPES.get(number) : Scope.ALL;
+  private static Detail readDetail(PostcardReader in) {
+    return DETAILS.get(in.variant(DETAILS.size()));
   }
 }

@@ -20,8 +20,7 @@ public final class ShardChangeCodec {
           ShardChange.Kind.EXPECTED,
           ShardChange.Kind.CLEARED,
           ShardChange.Kind.ARRIVED,
-          ShardChange.Kind.HELD,
-          ShardChange.Kind.FROM_REFERENCE);
+          ShardChange.Kind.HELD);
 
   private ShardChangeCodec() {}
 

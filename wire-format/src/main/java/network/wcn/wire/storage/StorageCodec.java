@@ -135,7 +135,7 @@ public final class StorageCodec {
           Trailer.MAIN.write(
               out, metadata, (to, beyond) -> ReplicaMetadataCodec.write(to, beyond, answer));
           ExpirationDetails.write(out, answer);
-          metadata.ifPresent(ofRead -> KeyCodec.writeMapHeaderOf(out, ofRead));
+          metadata.ifPresent(ofRead -> ReplicaMetadataCodec.writeMapHeader(out, ofRead));
         }
       }
     });
@@ -149,20 +149,8 @@ public final class StorageCodec {
     }
     Answer answer = readDetailed(method, in);
     return Trailer.MAIN
-        .read(in, body -> withMapHeader(readTrailer(body, answer), in))
+        .read(in, body -> readTrailer(body, answer, in))
         .orElseGet(() -> StorageResponse.of(answer));
-  }
-
-  /** Adds the map header, which has its own trailer. */
-  private static StorageResponse withMapHeader(StorageResponse response, PostcardReader trailers) {
-    return response instanceof StorageResponse.Succeeded(var answer, var metadata)
-            && metadata.isPresent()
-        ? Trailer.MAP_HEADER
-            .read(trailers, body -> KeyCodec.readUnderMapHeader(body, metadata.get()))
-            .<StorageResponse>map(
-                whole -> new StorageResponse.Succeeded(answer, Optional.of(whole)))
-            .orElse(response)
-        : response;
   }
 
   /** Reads the payload of the response to {@code batch}; a success is an {@link Answer.Batch}. */
@@ -189,11 +177,12 @@ public final class StorageCodec {
     return ExpirationDetails.read(in, readAnswer(method, in));
   }
 
-  private static StorageResponse readTrailer(PostcardReader in, Answer plain) {
+  private static StorageResponse readTrailer(
+      PostcardReader in, Answer plain, PostcardReader trailers) {
     int kind = in.variant(ReplicaMetadataCodec.OF_FIELDS + 1);
     if (kind < ExtensionCodec.DECIDED || kind > ExtensionCodec.SNAPSHOT) {
       return new StorageResponse.Succeeded(
-          plain, Optional.of(ReplicaMetadataCodec.read(in, kind, plain)));
+          plain, Optional.of(ReplicaMetadataCodec.read(in, kind, plain, trailers)));
     }
     return StorageResponse.of(
         plain instanceof Answer.Expires ? ExtensionCodec.readAnswer(in, kind) : plain);

@@ -23,9 +23,6 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * StorageCodec} if sender and receiver are in one process. The receiver gets an equal message
  * either way, and applies the same checks.
  *
- * <p>The one difference is that record headers in metadata keep the milliseconds of their
- * expirations, which comparisons ignore.
- *
  * <p>Some messages are always encoded:
  *
  * <ul>
@@ -64,14 +61,9 @@ public final class StoragePayloads {
   }
 
   public static Payload of(StorageRequest request) {
-    Optional<Bytes> log =
-        switch (request.trailer().orElse(null)) {
-          case RequestTrailer.Ballot ballot -> ballot.log();
-          case RequestTrailer.KeyBallot ballot -> ballot.log();
-          case null, default -> Optional.empty();
-        };
-    return payloadOf(
-        request, StorageCodec::encodeRequest, sizeOf(request.operation()) + sizeOf(log));
+    long logBytes =
+        request.trailer().orElse(null) instanceof RequestTrailer.Log log ? log.log().size() : 0;
+    return payloadOf(request, StorageCodec::encodeRequest, sizeOf(request.operation()) + logBytes);
   }
 
   public static Payload of(StorageResponse response) {
@@ -151,18 +143,12 @@ public final class StoragePayloads {
   private static long sizeOf(ReplicaMetadata metadata) {
     return switch (metadata) {
       case ReplicaMetadata.OfRecord record -> sizeOf(record.hiddenPayload());
-      case ReplicaMetadata.OfDigest digest -> sizeOf(digest.coveredUntil());
       case ReplicaMetadata.OfPage page ->
-          sum(page.fields(), header -> header.field().size() + sizeOf(header.hiddenPayload()));
+          sizeOf(page.until()) + sum(page.listedDead(), field -> field.name().size());
       case ReplicaMetadata.OfKey key -> key.view().sizeBytes();
-      case ReplicaMetadata.UnderMapHeader outer -> sizeOf(outer.ofRead());
-      case ReplicaMetadata.UnderExpiredMapHeader outer -> sizeOf(outer.read());
-      case ReplicaMetadata.OfFields fields ->
-          sum(fields.names(), Bytes::size) + sizeOf(fields.resumeAfter());
-      case ReplicaMetadata.Paused outer -> sizeOf(outer.retained());
+      case ReplicaMetadata.OfFields found ->
+          sizeOf(found.resumeAfter()) + sum(found.fields(), field -> field.name().size());
       case ReplicaMetadata.Vote unused -> UNKNOWN_BYTES;
-      case ReplicaMetadata.KeyPromise unused -> UNKNOWN_BYTES;
-      case ReplicaMetadata.BesideKeyLog unused -> UNKNOWN_BYTES;
     };
   }
 

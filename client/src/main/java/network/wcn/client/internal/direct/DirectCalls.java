@@ -26,7 +26,6 @@ import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcLink;
-import network.wcn.port.thread.RepairPermits;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 

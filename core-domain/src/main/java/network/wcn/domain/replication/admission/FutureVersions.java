@@ -3,9 +3,8 @@ package network.wcn.domain.replication.admission;
 import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapHeaderReader;
+import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
-import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
@@ -53,27 +52,27 @@ public final class FutureVersions {
    */
   public static boolean blocks(
       ReplicaRequest request, RecordReader records, long nowUnixSeconds, long latestUnixSeconds) {
-    if (!(request instanceof ReplicaRequest.Write(var write, var unused))
-        || write.version().isNone()) {
+    if (!(request instanceof ReplicaRequest.Write plain) || plain.operation().version().isNone()) {
       return false;
     }
+    Operation.Write write = plain.operation();
     // The bound covers the whole shard, and so also the header of a field's map.
     Optional<RecordVersion> bound = records.versionBound(write.recordKey());
     if (bound.isPresent() && !isAhead(bound.get(), nowUnixSeconds)) {
       return false;
     }
-    RecordReader visibleRecords =
+    MapHeader map =
         write.recordKey() instanceof RecordKey.Field field
-            ? MapHeaderReader.of(
-                records,
-                MapState.read(records, field.map())
-                    .at((nowUnixSeconds + SKEW_SECONDS) * 1_000)
-                    .header())
-            : records;
+            ? MapState.read(records, field.map())
+                .at((nowUnixSeconds + SKEW_SECONDS) * 1_000)
+                .header()
+            : MapHeader.NONE;
     RecordVersion storedVersion =
-        visibleRecords
-            .readHeader(write.recordKey())
-            .map(RecordHeader::version)
+        map.appliedTo(records.readHeader(write.recordKey()).map(StoredRecord::of))
+            .map(stored ->
+                write instanceof Operation.SetExp
+                    ? stored.header().version()
+                    : stored.header().valueVersion())
             .orElse(RecordVersion.NONE);
     boolean wasSetBack = latestUnixSeconds > nowUnixSeconds + SKEW_SECONDS;
     boolean isFuture =
@@ -81,15 +80,15 @@ public final class FutureVersions {
             ? isAhead(storedVersion, nowUnixSeconds)
             : isFarAhead(storedVersion, nowUnixSeconds);
     return isFuture
-        && (storedVersion.isAfter(write.version()) || hasLostTie(write, visibleRecords));
+        && (storedVersion.isAfter(write.version())
+            || hasLostTie(write, map.appliedTo(records.read(write.recordKey()))));
   }
 
   /**
    * Returns whether the write lost to another with the same version. Such ties occur because two
    * clients that have read the same future version choose the same next one.
    */
-  private static boolean hasLostTie(Operation.Write write, RecordReader records) {
-    Optional<StoredRecord> stored = records.read(write.recordKey());
+  private static boolean hasLostTie(Operation.Write write, Optional<StoredRecord> stored) {
     return switch (write) {
       case Operation.Set unused -> !stored.equals(write.incoming());
       case Operation.SetExp change ->

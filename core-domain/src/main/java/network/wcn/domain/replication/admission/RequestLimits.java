@@ -18,8 +18,7 @@ import network.wcn.domain.replication.ReplicaRequest;
  * @param maxTtlSeconds how far ahead an expiration may lie
  * @param maxVersionAheadSeconds how far ahead of our clock a version may lie
  * @param maxVersionBehindSeconds how far behind our clock a version may lie. This keeps a delayed
- *     write from undoing a delete: older tombstones may be purged, and older values count only if a
- *     majority holds them
+ *     write from undoing a delete: GC may have purged older tombstones
  * @param ttlLeewaySeconds how much the clocks of client and node may differ
  * @see "docs/internals/design.md#consistency"
  */
@@ -50,7 +49,7 @@ public record RequestLimits(
       new RequestLimits(
           TimeToLive.MAX.toSeconds(),
           CLIENT_LEEWAY_SECONDS,
-          Retention.OLD_VALUE_AGE_SECONDS - 3_600,
+          Retention.TOMBSTONE_TTL_SECONDS - 2 * 3_600,
           CLIENT_LEEWAY_SECONDS);
 
   /**

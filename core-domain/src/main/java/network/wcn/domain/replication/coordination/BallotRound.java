@@ -1,25 +1,23 @@
 package network.wcn.domain.replication.coordination;
 
-import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
-import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaMetadata.Promise;
 import network.wcn.domain.replication.ReplicaMetadata.Vote;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.Quorum;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 
 /**
  * One Paxos phase: sends a prepare or accept request, and counts the votes.
@@ -43,7 +41,7 @@ final class BallotRound {
   private final PendingCalls calls;
   private final Quorum quorum;
   private final ReplicaRequest request;
-  private final Predicate<Vote> isUsable;
+  private final Predicate<Promise> isUsable;
   private final int round;
   private final Failures failures;
   private final Set<Integer> askedReplicas = new HashSet<>();
@@ -54,18 +52,18 @@ final class BallotRound {
   /** The replicas that are not known to lack Paxos support. */
   private final Set<Integer> paxosCapableReplicas;
 
-  private final Map<Integer, Vote> granted = new LinkedHashMap<>();
-  private final List<ReplicaMetadata> details = new ArrayList<>();
+  private final Set<Integer> granted = new LinkedHashSet<>();
+  private final Map<Integer, Promise> promises = new LinkedHashMap<>();
   private final Set<Integer> diskFullReplicas = new HashSet<>(0);
-  private int voteCount;
-  private boolean lacksMap = true;
 
   BallotRound(PendingCalls calls, ReplicaRequest request) {
     this(calls, request, /* isUsable= */ unused -> true);
   }
 
-  /** Creates a round in which only the votes that pass {@code isUsable} count towards a quorum. */
-  BallotRound(PendingCalls calls, ReplicaRequest request, Predicate<Vote> isUsable) {
+  /**
+   * Creates a round in which only the promises that pass {@code isUsable} count towards a quorum.
+   */
+  BallotRound(PendingCalls calls, ReplicaRequest request, Predicate<Promise> isUsable) {
     this.calls = calls;
     this.quorum = calls.context().quorum();
     this.request = request;
@@ -91,24 +89,22 @@ final class BallotRound {
     }
   }
 
-  /** Returns the votes that granted the request, by replica slot. */
-  Map<Integer, Vote> granted() {
-    return granted;
+  /** Returns the promises of a prepare round, by replica slot. */
+  Map<Integer, Promise> promises() {
+    return promises;
   }
 
-  /** Returns the full metadata of the {@link #granted} votes, in the same order. */
-  List<ReplicaMetadata> details() {
-    return details;
+  /** Returns the promise whose log has the highest ballot. */
+  Map.Entry<Integer, Promise> latest() {
+    return Collections.max(
+        promises.entrySet(),
+        Comparator.comparing(promise -> promise.getValue().status().accepted()));
   }
 
-  /**
-   * Returns the acceptor state whose log has the highest ballot among the promises. A log's ballot
-   * is its payload version, so the last-write-wins merge selects it.
-   */
-  Optional<StoredRecord> highestAccepted() {
-    return granted.values().stream()
-        .flatMap(vote -> vote.accepted().stream())
-        .reduce(StoredRecord::merge);
+  ReplicaClocks clocks() {
+    ReplicaClocks clocks = new ReplicaClocks(quorum);
+    promises.forEach((replica, promise) -> clocks.add(replica, promise.clockUnixMillis()));
+    return clocks;
   }
 
   /** Returns the replicas that have refused because their disks are full. */
@@ -116,19 +112,9 @@ final class BallotRound {
     return diskFullReplicas;
   }
 
-  /** Returns whether every promise reports that the record's key is not in use as a map. */
-  boolean lacksMap() {
-    return lacksMap;
-  }
-
-  /** Returns whether every replica has voted, for or against. */
-  boolean haveAllVoted() {
-    return voteCount == quorum.replicas().size();
-  }
-
-  /** Returns whether some replicas have yet to vote, and none has failed. */
+  /** Returns whether a replica may still grant the request. */
   boolean awaitsVotes() {
-    return !haveAllVoted() && failures.count() == 0;
+    return granted.size() < candidates.size();
   }
 
   void askAll() {
@@ -138,28 +124,21 @@ final class BallotRound {
   private void ask(Collection<Integer> replicas) {
     for (int replica : replicas) {
       if (askedReplicas.add(replica)) {
-        calls.ask(replica, Purpose.QUERY, round, request);
+        calls.ask(replica, round, request);
       }
     }
   }
 
   Result onReply(int replica, ReplicaReply reply) {
-    if (!(reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded response))) {
-      return onFailure(replica, reply);
-    }
-    Vote vote =
-        switch (response.metadata().orElse(null)) {
-          case Vote plain -> plain;
-          case ReplicaMetadata.KeyPromise promise -> promise.vote();
-          case ReplicaMetadata.BesideKeyLog promise -> promise.vote();
-          case null, default -> null;
-        };
+    Vote vote = reply.vote().orElse(null);
     if (vote == null) {
-      paxosCapableReplicas.remove(replica);
+      if (reply.answer().isPresent()) {
+        paxosCapableReplicas.remove(replica);
+      }
       return onFailure(replica, reply);
     }
-    voteCount++;
     if (!vote.outbidBy().isNone()) {
+      candidates.remove(replica);
       return new Result.Outbid(vote.outbidBy());
     }
     // A replica that may have lost its promises must not vote. A joiner is incomplete too,
@@ -167,13 +146,12 @@ final class BallotRound {
     if (!vote.isComplete() && quorum.primary().replicas().contains(replica)) {
       return onFailure(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
     }
-    if (!isUsable.test(vote)) {
+    if (request instanceof ReplicaRequest.Prepare && vote.promise().filter(isUsable).isEmpty()) {
       return onFailure(replica, reply);
     }
-    granted.put(replica, vote);
-    details.add(response.metadata().orElseThrow());
-    lacksMap &= ReplicaMessages.lacksMap(response);
-    return quorum.isReachedBy(granted.keySet()) ? new Result.Granted() : new Result.Open();
+    granted.add(replica);
+    vote.promise().ifPresent(promise -> promises.put(replica, promise));
+    return quorum.isReachedBy(granted) ? new Result.Granted() : new Result.Open();
   }
 
   private Result onFailure(int replica, ReplicaReply reply) {

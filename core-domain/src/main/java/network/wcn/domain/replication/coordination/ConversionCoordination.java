@@ -1,8 +1,6 @@
 package network.wcn.domain.replication.coordination;
 
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
@@ -30,8 +28,6 @@ final class ConversionCoordination extends ParentCoordination {
   private final MapKey map;
   private final CoordinationContext ofMap;
 
-  private Optional<StoredRecord> header = Optional.empty();
-
   ConversionCoordination(MapKey map, CoordinationContext context, ClusterView view) {
     super(context);
     this.map = map;
@@ -41,29 +37,26 @@ final class ConversionCoordination extends ParentCoordination {
   @Override
   void askFirst() {
     run(
-        Coordination.of(new Operation.Get(MapTtl.noteOf(map)), context),
+        Coordinations.of(new Operation.Get(MapTtl.noteOf(map)), context),
         note ->
             run(
-                Coordination.of(TtlNotes.scanOf(map), context),
+                Coordinations.of(TtlNotes.scanOf(map), context),
                 marks -> readHeader(((Answer.Found) note).record(), ((Answer.Page) marks).page())));
   }
 
   private void readHeader(Optional<LiveRecord> note, MapPage marks) {
-    run(
-        new StoredRecordCoordination(
-            MapHeader.keyOf(map), new ReferenceReplies(Map.of()), ofMap, stored -> header = stored),
-        unused -> convert(note, TtlNotes.of(map, note, marks)));
+    RecordRead read = new RecordReadCoordination(new Operation.Get(MapHeader.keyOf(map)), ofMap);
+    run(read, unused -> convert(note, TtlNotes.of(map, note, marks), read.result().record()));
   }
 
-  private void convert(Optional<LiveRecord> note, TtlNotes notes) {
+  private void convert(Optional<LiveRecord> note, TtlNotes notes, Optional<StoredRecord> header) {
     long now = context.nowUnixSeconds();
     boolean isNeeded =
         header
-            .filter(stored -> stored.header().isRemembered(now))
             .map(stored -> MapConversion.isOld(stored, now))
             .orElse(note.isPresent() || !notes.inexactFields().isEmpty());
     if (isNeeded) {
-      run(KeyCoordination.converting(notes, now, ofMap), unused -> finish(note, notes));
+      run(new KeyCoordination(new MapConversion(notes), ofMap), unused -> finish(note, notes));
     } else {
       finish(note, notes);
     }
@@ -76,21 +69,9 @@ final class ConversionCoordination extends ParentCoordination {
     if (notes.ofMap().isExplicit()
         && note.orElseThrow().version().unixSeconds() + MIN_AGE_TO_DELETE_SECONDS < now) {
       Operation delete = new Operation.Del(MapTtl.noteOf(map), new RecordVersion(now * 1_000_000));
-      nested.begin(Coordination.of(delete, context), unused -> calls.answer(answer));
+      nested.begin(Coordinations.of(delete, context), unused -> calls.answer(answer));
     } else {
       calls.answer(answer);
     }
-  }
-
-  private void run(Coordination step, Consumer<Answer> next) {
-    nested.begin(
-        step,
-        response -> {
-          if (response instanceof StorageResponse.Succeeded succeeded) {
-            next.accept(succeeded.answer());
-          } else {
-            calls.answer(response);
-          }
-        });
   }
 }

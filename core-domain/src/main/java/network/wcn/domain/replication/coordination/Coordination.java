@@ -1,15 +1,9 @@
 package network.wcn.domain.replication.coordination;
 
 import java.util.List;
-import java.util.Optional;
-import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.admission.ModeSwitch;
 
 /**
  * The state machine for one client operation: decides which requests go to which replicas, and what
@@ -26,101 +20,13 @@ import network.wcn.domain.replication.admission.ModeSwitch;
  * <p>Exactly one {@link CoordinatorEffect.Answer} is emitted. Repairs of stale replicas may follow
  * it. Not thread-safe.
  */
-public abstract sealed class Coordination
-    permits WriteCoordination,
-        RecordReadCoordination,
-        MapReadCoordination,
-        ParentCoordination,
-        StoredRecordCoordination,
-        RefusingCoordination,
-        ThreeReplicaCommit,
-        ListCoordination {
+public abstract class Coordination {
   final CoordinationContext context;
   final PendingCalls calls;
 
   Coordination(CoordinationContext context) {
     this.context = context;
     this.calls = new PendingCalls(context);
-  }
-
-  /** Returns the coordination of any operation, ready to begin. */
-  public static Coordination of(
-      Operation operation, CoordinationContext context, ClusterView view) {
-    Optional<Refusal> refusal = refusalOf(operation, view);
-    if (refusal.isPresent()) {
-      return new RefusingCoordination(refusal.get(), context);
-    }
-    // The version of a verified record is signed, so a node cannot raise it.
-    if (operation instanceof Operation.Write write && !write.namespace().isVerified()) {
-      return new OverwritingCoordination(write, context);
-    }
-    Optional<MapKey> ofNote = ModeSwitch.mapOfNoteRead(operation);
-    if (ofNote.isPresent() && view.releases().isNative()) {
-      return new ConversionCoordination(ofNote.get(), context, view);
-    }
-    if (ofNote.isPresent() && operation instanceof Operation.GetExp) {
-      return new NoteReadCoordination(ofNote.get(), context, view);
-    }
-    if (operation instanceof Operation.CompareAndSet request) {
-      boolean excludesReference =
-          view.releases().isNative() || view.settings().allowsLongLifetimes();
-      return new CompareAndSetCoordination(request, context, excludesReference);
-    }
-
-    return operation instanceof Operation.ListKeys list
-        ? new ListCoordination(list, context, view)
-        : of(operation, context);
-  }
-
-  /** Returns the coordination of an operation that concerns one shard. */
-  public static Coordination of(Operation operation, CoordinationContext context) {
-    return switch (operation) {
-      case Operation.SetExp change -> new SetExpCoordination(change, context);
-      case Operation.Write write -> new WriteCoordination(write, context);
-      case Operation.RecordRead read when read.recordKey() instanceof RecordKey.Field field ->
-          MapHeaderAgreement.forClient(
-              field.map(), context, () -> new RecordReadCoordination(read, context));
-      case Operation.RecordRead read -> new RecordReadCoordination(read, context);
-      case Operation.MapRead read ->
-          MapHeaderAgreement.forClient(
-              read.mapKey(), context, () -> new MapReadCoordination(read, context));
-      case Operation.ReadKey read -> new KeyReadCoordination(read, context);
-      case Operation.UpdateKey update -> KeyCoordination.updating(update, context);
-      case Operation.CompareAndSet conditional ->
-          new CompareAndSetCoordination(conditional, context, /* excludesReference= */ false);
-      case Operation.Batch unused ->
-          throw new IllegalArgumentException("each part of a batch has its own coordination");
-      case Operation.ListKeys unused ->
-          throw new IllegalArgumentException("a listing needs the view");
-    };
-  }
-
-  /**
-   * Returns the coordination of a read that the replica in slot {@code replica} may answer alone.
-   */
-  public static Coordination ofNearest(
-      Operation read, int replica, CoordinationContext context, ClusterView view) {
-    return refusalOf(read, view).isPresent() || ModeSwitch.mapOfNoteRead(read).isPresent()
-        ? of(read, context, view)
-        : new NearestReadCoordination(read, replica, context, () -> of(read, context, view));
-  }
-
-  /** Returns the coordination of a read that is made to repair all replicas. */
-  public static Coordination ofRepair(Operation.Read read, CoordinationContext context) {
-    return read instanceof Operation.Get(RecordKey.Field field)
-        ? new FieldRepair(field, context.forRepair())
-        : of(read, context.forRepair());
-  }
-
-  /** Returns the coordination that frees the space of a deleted or expired map. */
-  public static Coordination ofPurge(MapKey map, long jitterSeed, CoordinationContext context) {
-    return KeyCoordination.purging(map, jitterSeed, context);
-  }
-
-  /** Returns why the network's settings rule {@code operation} out, if they do. */
-  private static Optional<Refusal> refusalOf(Operation operation, ClusterView view) {
-    Optional<Refusal> refusal = ModeSwitch.refusalOf(operation, view.releases());
-    return refusal.isPresent() ? refusal : view.keySpaces().refusalOf(operation);
   }
 
   /** Starts the operation. Must be called exactly once, before any other method. */

@@ -41,11 +41,7 @@ final class FieldScanRound {
   }
 
   private void ask(int replica, Optional<Bytes> after) {
-    calls.ask(
-        replica,
-        PendingCalls.Purpose.QUERY,
-        round,
-        new ReplicaRequest.ScanFields(map, found.filter(), after));
+    calls.ask(replica, round, new ReplicaRequest.ScanFields(map, found.filter(), after));
   }
 
   State onReply(PendingCalls.Pending call, ReplicaReply reply) {

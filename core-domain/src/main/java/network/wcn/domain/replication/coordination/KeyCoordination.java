@@ -1,267 +1,175 @@
 package network.wcn.domain.replication.coordination;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.FieldFilter;
-import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.Retention;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
-import network.wcn.domain.replication.ReplicaMetadata.KeyPromise;
+import network.wcn.domain.replication.ReplicaMetadata.Promise;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
-import network.wcn.domain.replication.paxos.KeyDecision;
 import network.wcn.domain.replication.paxos.KeyLog;
 import network.wcn.domain.replication.paxos.KeyLogFormat;
+import network.wcn.domain.replication.paxos.KeyRead;
+import network.wcn.domain.replication.paxos.KeyState;
 import network.wcn.domain.replication.paxos.KeyStep;
+import network.wcn.domain.replication.paxos.KeyTime;
 import network.wcn.domain.replication.paxos.MapPurge;
-import network.wcn.domain.replication.paxos.ReplicaTime;
 import network.wcn.domain.replication.paxos.ScannedFields;
-import network.wcn.domain.upgrade.MapConversion;
-import network.wcn.domain.upgrade.TtlNotes;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 
 /**
- * Coordinates an atomic update of a key, as the {@link Proposer} of its {@link KeyLog}. It also
- * serves the reads for which a {@link KeyReadCoordination} finds no quorum that agrees.
- *
- * <p>Once a quorum has promised, it takes these steps:
+ * Runs a {@link KeyStep} as the {@link Proposer} of its key's {@link KeyLog}. Once a quorum has
+ * promised, it does this:
  *
  * <ol>
+ *   <li>If the quorum's clocks are far apart, it waits for those of the other replicas.
  *   <li>If the latest log has writes that a quorum may lack, it commits them and starts over. It
  *       also starts over if a promise may be older than their commit.
- *   <li>It completes or cancels (<em>settles</em>) any unfinished compare-and-set of the selected
- *       records.
- *   <li>It reads whatever the replicas may disagree on, with the rules of plain reads.
- *   <li>For a step on the whole map, it scans the fields. If some have to be rewritten, it starts
- *       over with those selected too.
+ *   <li>It reads whatever the replicas disagree on, by the rules of plain reads.
+ *   <li>For a step on the whole map, it scans the fields.
  *   <li>It decides, and has the new log accepted and committed. Only that acceptance proves that no
- *       other update was chosen during these reads, so an atomic read needs it too.
- *   <li>If it has changed the TTL of an old value, it reads that record once more before it goes
- *       on. One quorum has to hold both the value and its TTL, as for {@link SetExpCoordination}.
+ *       other step was chosen during these reads, so an atomic read needs it too.
  * </ol>
  *
  * <p>A scan takes longer than a whole ballot of a small update, so steady writers would outbid it
  * every time. A step that keeps losing after a scan therefore first logs a {@link Turn}.
  *
- * @see "docs/internals/atomic-keys.md#updates"
+ * @see "docs/internals/atomic-keys.md"
  */
 final class KeyCoordination extends Proposer {
   /** Without competitors, a step needs at most this many ballots. */
   private static final int SLOW_BALLOTS_WITHOUT_TURN = 3;
 
-  private sealed interface Task {}
+  /** A scan, and the highest version that the log had written by then. */
+  private record Scan(ScannedFields found, RecordVersion latest) {}
 
-  private record Update(Operation.UpdateKey request) implements Task {}
-
-  private record Read() implements Task {}
-
-  private record Purge() implements Task {}
-
-  private record Conversion(TtlNotes notes) implements Task {}
-
-  private record Settlement() implements Task {}
-
-  /** A scan, and the log at its time. */
-  private record Scan(ScannedFields found, KeyLog log) {
-    boolean hasSeenAllOf(KeyLog later) {
-      return later.writtenAt().equals(log.writtenAt()) && later.latest().equals(log.latest());
-    }
-  }
-
-  private final Task task;
-  private final KeySelection ownSelection;
-  private final long viewUnixMillis;
-
-  /** The task's own records, followed by the fields that the latest scan has added. */
-  private KeySelection selection;
-
+  private final KeyStep step;
+  private final KeySelection selection;
+  private long viewUnixMillis;
   private Optional<Scan> scan = Optional.empty();
 
-  /** The last ballot with which this coordinator has committed an update. */
+  /** The last ballot with which this coordinator has committed a log. */
   private RecordVersion committedBallot = RecordVersion.NONE;
 
   /** The ballot of a log without writes that an earlier round of promises has shown. */
   private RecordVersion seenBallot = RecordVersion.NONE;
 
-  /** Whether the task has needed a scan, or pages of a map with many deleted fields. */
+  /** Whether the step has needed a scan, or pages of a map with many deleted fields. */
   private boolean isSlow;
 
-  /** The ballots of a slow task since its last step or claim. */
+  /** The ballots of a slow step since it last made progress or claimed a turn. */
   private int slowBallots;
 
   /** The turn that this coordinator has claimed. */
   private Optional<Turn> ownTurn = Optional.empty();
 
-  private KeyCoordination(
-      Task task,
-      KeySelection selection,
-      long viewUnixMillis,
-      RecordVersion firstBallot,
-      long jitterSeed,
-      CoordinationContext context) {
-    super(context, firstBallot, jitterSeed);
-    this.task = task;
-    this.ownSelection = selection;
-    this.selection = selection;
-    this.viewUnixMillis = viewUnixMillis;
-  }
-
-  static KeyCoordination updating(Operation.UpdateKey update, CoordinationContext context) {
-    return new KeyCoordination(
-        new Update(update),
-        KeyDecision.selectionFor(update),
-        KeyDecision.viewUnixMillis(update, context.nowUnixSeconds()),
-        update.id().time(),
-        update.id().client(),
-        context);
-  }
-
-  /** Returns a {@link MapPurge}, which repeats until all hidden fields are gone. */
-  static KeyCoordination purging(MapKey key, long jitterSeed, CoordinationContext context) {
-    return ofNode(new Purge(), KeySelection.of(key), jitterSeed, context);
-  }
-
-  /** Returns a {@link MapConversion}. */
-  static KeyCoordination converting(TtlNotes notes, long jitterSeed, CoordinationContext context) {
-    return ofNode(new Conversion(notes), notes.selection(), jitterSeed, context);
-  }
-
-  private static KeyCoordination ofNode(
-      Task task, KeySelection selection, long jitterSeed, CoordinationContext context) {
-    long now = context.nowUnixSeconds();
-    return new KeyCoordination(
-        task, selection, now * 1_000, new RecordVersion(now * 1_000_000), jitterSeed, context);
-  }
-
-  /** Returns a read whose ballot is above {@code promised}. */
-  static KeyCoordination reading(
-      Operation.ReadKey read,
-      long nowUnixMillis,
-      RecordVersion promised,
-      long jitterSeed,
-      CoordinationContext context) {
-    return new KeyCoordination(
-        new Read(), read.selection(), nowUnixMillis, after(promised), jitterSeed, context);
-  }
-
-  /** Returns the settlement that completes or cancels all proposals up to {@code promised}. */
-  static KeyCoordination settling(
-      MapKey key, RecordVersion promised, long jitterSeed, CoordinationContext context) {
-    return new KeyCoordination(
-        new Settlement(),
-        KeySelection.of(key),
-        context.nowUnixSeconds() * 1_000,
-        after(promised),
-        jitterSeed,
-        context);
-  }
-
-  private static RecordVersion after(RecordVersion ballot) {
-    return new RecordVersion(ballot.micros() + 1);
-  }
-
-  private Optional<Operation.UpdateKey> update() {
-    return task instanceof Update update ? Optional.of(update.request) : Optional.empty();
-  }
-
-  private Detail detail() {
-    return task instanceof Update ? Detail.HEADERS : Detail.FULL;
-  }
-
-  @Override
-  RecordVersion ballot() {
-    return KeyLog.ballotFrom(super.ballot());
+  KeyCoordination(KeyStep step, CoordinationContext context) {
+    super(
+        context,
+        step.id().map(UpdateId::time).orElse(new RecordVersion(context.nowUnixMillis() * 1_000)),
+        step.id()
+            .map(UpdateId::client)
+            .orElse(context.nowUnixMillis() ^ context.plan().order().hashCode()));
+    this.step = step;
+    this.selection = step.selection();
+    this.viewUnixMillis = step.viewUnixMillis(context.nowUnixMillis());
   }
 
   @Override
   Optional<ReplicaRequest> localRequest() {
-    return task instanceof Update(var request) && request.refusalOfGrowth().isEmpty()
-        ? Optional.of(new ReplicaRequest.DecideKey(request, context.nowUnixSeconds()))
-        : Optional.empty();
+    return step.localRequest()
+        .map(operation -> new ReplicaRequest.Decide(operation, context.releases().isNative()));
   }
 
   @Override
   ReplicaRequest prepareRequest() {
     slowBallots += isSlow ? 1 : 0;
-    return new ReplicaRequest.PrepareKey(preparedSelection(), ballot(), detail(), viewUnixMillis);
+    // A claim has to be quick. It probes because a full disk promises only for a key that exists.
+    KeySelection prepared =
+        needsTurn()
+            ? new KeySelection(
+                selection.key(),
+                List.of(),
+                /* hasValues= */ false,
+                /* leadingCount= */ 0,
+                /* probes= */ true)
+            : selection;
+    return new ReplicaRequest.Prepare(prepared, ballot(), step.detail(), viewUnixMillis);
   }
 
   private boolean needsTurn() {
     return slowBallots > SLOW_BALLOTS_WITHOUT_TURN;
   }
 
-  /** A claim has to be quick. It probes because a full disk promises only for a key that exists. */
-  private KeySelection preparedSelection() {
-    return needsTurn()
-        ? new KeySelection(
-            selection.key(),
-            List.of(),
-            /* hasValues= */ false,
-            /* leadingCount= */ 0,
-            /* probes= */ true)
-        : selection;
-  }
-
   @Override
   boolean isForClient() {
-    return update().isPresent();
+    return step.id().isPresent();
   }
 
   @Override
-  boolean withdrawsOnFullDisk() {
-    return true;
-  }
-
-  @Override
-  boolean lacksRequest(Optional<StoredRecord> accepted) {
-    return logIn(accepted)
-        .filter(log -> update().flatMap(keyUpdate -> log.earlierAnswer(keyUpdate.id())).isEmpty())
+  boolean lacksRequest(Promise promise) {
+    return logIn(promise, promise.clockUnixMillis())
+        .filter(log -> step.id().flatMap(log::earlierAnswer).isEmpty())
         .isPresent();
   }
 
   @Override
-  ReplicaRequest acceptUnchanged(Optional<StoredRecord> accepted) {
-    return new ReplicaRequest.AcceptKey(
-        selection.key(), ballot(), KeyLogFormat.encode(logIn(accepted).orElseThrow()));
+  ReplicaRequest acceptUnchanged(Promise promise) {
+    return new ReplicaRequest.Accept(
+        selection.key(),
+        ballot(),
+        promise.log().orElseGet(() -> KeyLogFormat.encode(KeyLog.EMPTY)));
   }
 
-  private Optional<KeyLog> logIn(Optional<StoredRecord> accepted) {
-    return KeyLog.of(selection.key(), accepted, context.nowUnixSeconds());
+  private Optional<KeyLog> logIn(Promise promise, long nowUnixMillis) {
+    return KeyLog.of(selection.key(), promise.log(), nowUnixMillis / 1_000);
   }
 
   @Override
   void onPromised(BallotRound votes) {
-    List<KeyPromise> promises =
-        votes.details().stream()
-            .filter(KeyPromise.class::isInstance)
-            .map(KeyPromise.class::cast)
-            .filter(
-                promise -> promise.recordLogs().size() == 1 + preparedSelection().fields().size())
-            .toList();
-    Optional<KeyLog> latestLog = logIn(votes.highestAccepted());
-    if (latestLog.isEmpty() || promises.size() < votes.granted().size()) {
-      refuse(Refusal.internal("this node cannot read the key's log of atomic updates"));
+    if (!votes.clocks().areFarApart() || !votes.awaitsVotes()) {
+      readLog(votes);
+      return;
+    }
+    int timer = calls.newRound();
+    examine(
+        (call, reply) -> {
+          if (call.round() == votes.round()) {
+            var unused = votes.onReply(call.replica(), reply);
+            if (!votes.clocks().areFarApart() || !votes.awaitsVotes()) {
+              readLog(votes);
+            }
+          }
+        },
+        timerId -> {
+          if (timerId == timer) {
+            readLog(votes);
+          }
+        });
+    votes.askAll();
+    calls.wakeAfter(timer, ReplicaClocks.MAX_WAIT);
+  }
+
+  private void readLog(BallotRound votes) {
+    awaitSteps();
+    ReplicaClocks clocks = votes.clocks();
+    Promise latest = votes.latest().getValue();
+    KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), latest.status().decidedAtMillis());
+    Optional<KeyLog> latestLog = logIn(latest, time.nowMillis());
+    if (latestLog.isEmpty() || !time.isKnown()) {
+      refuse(
+          time.isKnown()
+              ? Refusal.internal("this node cannot read the key's log of atomic updates")
+              : KeyTime.UNKNOWN);
       return;
     }
     Optional<Turn> awaited = latestLog.get().turn().filter(this::yieldsTo);
@@ -270,26 +178,31 @@ final class KeyCoordination extends Proposer {
     }
     // A turn that has lasted this long is over: its holder may have crashed.
     KeyLog log = awaited.isPresent() ? latestLog.get().withTurn(Optional.empty()) : latestLog.get();
-    if (task instanceof Settlement) {
-      acceptAndCommit(
-          log,
-          context.quorum().replicas(),
-          () -> calls.answer(StorageResponse.of(Answer.Done.INSTANCE)));
-    } else if (!log.writes().isEmpty() && !isCommitted(votes, promises)) {
-      acceptAndCommit(
-          log,
-          votes.granted().keySet(),
-          () -> {
-            committedBallot = ballot();
-            prepareAgain();
-          });
+    RecordVersion highestBallot = latest.status().accepted();
+    boolean haveAllTheLog =
+        votes.promises().values().stream()
+            .allMatch(promise -> promise.status().accepted().equals(highestBallot));
+    boolean isCommitted =
+        log.writes().isEmpty()
+            || !highestBallot.isAfter(committedBallot)
+            || (haveAllTheLog
+                && votes.promises().values().stream()
+                    .allMatch(promise -> promise.status().holds() == LogStatus.Holds.ALL));
+    if (!isCommitted) {
+      acceptAndCommit(log, votes, this::prepareAgain);
     } else if (needsTurn()) {
       claimTurn(log, votes);
-    } else if (log.writes().isEmpty() && mayPredateCommit(votes)) {
-      seenBallot = ballotIn(votes.highestAccepted());
+    } else if (log.writes().isEmpty() && !haveAllTheLog && !highestBallot.equals(seenBallot)) {
+      // A replica stores a commit even after it has promised a higher ballot. If the others have
+      // missed
+      // that commit, all views agree, and all lack its writes. The next promises cannot predate it.
+      seenBallot = highestBallot;
       repeatPrepare();
     } else {
-      settleRecordLogs(withoutOwnTurn(log), votes, promises);
+      mergeViews(
+          ownTurn.isPresent() && log.turn().equals(ownTurn) ? log.withTurn(Optional.empty()) : log,
+          time,
+          votes);
     }
   }
 
@@ -299,21 +212,16 @@ final class KeyCoordination extends Proposer {
    */
   private boolean yieldsTo(Turn held) {
     return held.holdMillis() == Turn.MAX_HOLD_MILLIS
-        && !(task instanceof Read)
+        && !(step instanceof KeyRead)
         && !ownTurn.equals(Optional.of(held))
-        && held.precedes(update().map(Operation.UpdateKey::turn).orElse(new Turn(ballot(), 0)));
+        && held.precedes(step.turn().orElse(new Turn(ballot(), 0)));
   }
 
   /** Watches the log of a replica that has the turn. Returns false if the time to wait is over. */
-  private boolean awaitEndOf(Turn held, BallotRound promises) {
-    int replica =
-        Collections.max(
-                promises.granted().entrySet(),
-                Comparator.comparing(vote -> ballotIn(vote.getValue().accepted())))
-            .getKey();
+  private boolean awaitEndOf(Turn held, BallotRound votes) {
     return pollUntil(
         calls.newRound(),
-        replica,
+        votes.latest().getKey(),
         KeyLog.stateKey(selection.key()),
         log ->
             !KeyLogFormat.decode(selection.key(), log)
@@ -321,121 +229,56 @@ final class KeyCoordination extends Proposer {
                 .equals(Optional.of(held)));
   }
 
-  private void claimTurn(KeyLog log, BallotRound promises) {
+  private void claimTurn(KeyLog log, BallotRound votes) {
     Turn turn =
         new Turn(
-            update()
-                .map(request -> request.turn().since())
-                .orElse(new RecordVersion(viewUnixMillis * 1_000)),
+            step.turn().map(Turn::since).orElse(new RecordVersion(context.nowUnixMillis() * 1_000)),
             Turn.MAX_HOLD_MILLIS);
     ownTurn = Optional.of(turn);
     acceptAndCommit(
         log.withoutWrites().withTurn(turn.claim(log.turn())),
-        promises.granted().keySet(),
+        votes,
         () -> {
           slowBallots = 0;
           prepareAgain();
         });
   }
 
-  private KeyLog withoutOwnTurn(KeyLog log) {
-    return ownTurn.isPresent() && log.turn().equals(ownTurn) ? log.withTurn(Optional.empty()) : log;
-  }
-
-  /** Returns whether a quorum is known to have stored the writes of the latest log. */
-  private boolean isCommitted(BallotRound votes, List<KeyPromise> promises) {
-    RecordVersion highestBallot = ballotIn(votes.highestAccepted());
-    return !highestBallot.isAfter(committedBallot)
-        || promises.stream()
-            .allMatch(promise ->
-                promise.holds() == LogStatus.Holds.ALL
-                    && ballotIn(promise.vote().accepted()).equals(highestBallot));
-  }
-
-  /**
-   * Returns whether a view may be older than the commit of the writes that the latest log has
-   * dropped. A replica stores a commit even after it has promised a higher ballot. If the other
-   * replicas have missed that commit, all views agree, and all lack the writes.
-   *
-   * <p>A view is recent enough if its replica had the latest log, or if this coordinator knew of
-   * that log before it asked.
-   */
-  private boolean mayPredateCommit(BallotRound votes) {
-    RecordVersion highestBallot = ballotIn(votes.highestAccepted());
-    return !highestBallot.equals(seenBallot)
-        && votes.granted().values().stream()
-            .anyMatch(vote -> !ballotIn(vote.accepted()).equals(highestBallot));
-  }
-
-  private static RecordVersion ballotIn(Optional<StoredRecord> state) {
-    return state.map(record -> record.header().payloadVersion()).orElse(RecordVersion.NONE);
-  }
-
-  private void settleRecordLogs(KeyLog log, BallotRound votes, List<KeyPromise> promises) {
-    List<RecordKey> named = selection.named();
-    Set<RecordKey> unsettled = new HashSet<>();
-    List<Coordination> settlements = new ArrayList<>();
-    for (int i = 0; i < named.size(); i++) {
-      int index = i;
-      List<LogStatus> statuses =
-          promises.stream().map(promise -> promise.recordLogs().get(index)).toList();
-      if (!LogStatus.areSettled(statuses)) {
-        unsettled.add(named.get(i));
-        settlements.add(
-            new CompareAndSetCoordination(
-                named.get(i), LogStatus.highestPromise(statuses), ballot().micros(), context));
-      }
-    }
-    Map<Integer, Optional<KeyView>> views = new LinkedHashMap<>();
-    Iterator<KeyPromise> promiseIterator = promises.iterator();
-    votes.granted().keySet().forEach(replica -> views.put(replica, promiseIterator.next().view()));
-    isSlow |=
-        views.values().stream().flatMap(Optional::stream).anyMatch(view -> !view.covers(selection));
-    if (isSlow && task instanceof Read && ownTurn.isEmpty()) {
+  private void mergeViews(KeyLog log, KeyTime time, BallotRound votes) {
+    List<Optional<KeyView>> views = votes.promises().values().stream().map(Promise::view).toList();
+    isSlow |= views.stream().flatMap(Optional::stream).anyMatch(view -> !view.covers(selection));
+    if (isSlow && step instanceof KeyRead && ownTurn.isEmpty()) {
       // Writers are the usual reason why a read needs a ballot, and it has no time to lose one.
       claimTurn(log, votes);
       return;
     }
-    List<Long> clocks = promises.stream().map(KeyPromise::clockUnixMillis).toList();
-    long now =
-        task instanceof Read
-            ? ReplicaTime.ofRead(clocks, context.nowUnixSeconds())
-            : ReplicaTime.ofUpdate(clocks, context.nowUnixSeconds());
     KeyViewMerge merge =
-        new KeyViewMerge(selection, detail(), viewUnixMillis, context, nested, this::refuse);
-    settle(settlements, () -> merge.begin(views, unsettled, view -> decide(log, view, now, votes)));
+        new KeyViewMerge(selection, step.detail(), viewUnixMillis, time.nowMillis(), this);
+    merge.begin(
+        views,
+        view -> {
+          if (view.servesAt(time.nowMillis()) && (isForClient() || time.isNear(viewUnixMillis))) {
+            RecordVersion horizon =
+                votes.promises().values().stream()
+                    .map(Promise::horizon)
+                    .reduce(RecordVersion.NONE, RecordVersion::max);
+            decide(KeyState.of(log, view, time, horizon, context.releases().isNative()), votes);
+          } else {
+            viewUnixMillis = time.nowMillis();
+            prepareAgain();
+          }
+        });
   }
 
-  private void decide(KeyLog log, KeyView view, long nowUnixMillis, BallotRound promises) {
-    if (task instanceof Read) {
-      Answer snapshot =
-          new Answer.Snapshot(view.snapshotAt(Math.max(viewUnixMillis, nowUnixMillis)));
-      propose(
-          log,
-          view,
-          new KeyStep.Proposal(log.withoutWrites(), StorageResponse.of(snapshot)),
-          promises);
-      return;
-    }
-    KeyStep step =
-        switch (task) {
-          case Update(var request) ->
-              new KeyDecision(request, log, view, viewUnixMillis, nowUnixMillis);
-          case Conversion(var notes) -> new MapConversion(notes, log, view, nowUnixMillis);
-          default ->
-              new MapPurge(
-                  selection.key(), log, view, viewUnixMillis - Retention.LEEWAY_SECONDS * 1_000);
-        };
-    Optional<FieldFilter> filter = step.filter();
+  private void decide(KeyState state, BallotRound votes) {
+    Optional<FieldFilter> filter = step.filter(state);
     // Another update may have added fields since the scan, but none that a purge would select.
-    // A compare-and-set leaves no trace in this log, so a delete has to scan under each ballot.
     Optional<ScannedFields> found =
-        scan.filter(done -> task instanceof Purge || done.hasSeenAllOf(log))
+        scan.filter(done -> step instanceof MapPurge || done.latest.equals(state.log().latest()))
             .map(Scan::found)
-            .filter(fields -> !fields.filter().selectsAll())
             .filter(fields -> filter.equals(Optional.of(fields.filter())));
     if (filter.isEmpty() || found.isPresent()) {
-      propose(log, view, step.decide(found), promises);
+      propose(state.log(), step.decide(state, found), votes);
       return;
     }
     isSlow = true;
@@ -445,90 +288,93 @@ final class KeyCoordination extends Proposer {
           switch (round.onReply(call, reply)) {
             case RUNNING -> {}
             case FAILED -> prepareAgain();
-            case COMPLETE ->
-                onScanned(log, view, step, round.found().fitting(ownSelection), promises);
+            case COMPLETE -> {
+              scan = Optional.of(new Scan(round.found(), state.log().latest()));
+              propose(state.log(), step.decide(state, Optional.of(round.found())), votes);
+            }
           }
         },
         unused -> {});
-    round.begin(promises.granted().keySet());
+    round.begin(votes.promises().keySet());
   }
 
-  private void onScanned(
-      KeyLog log, KeyView view, KeyStep step, ScannedFields found, BallotRound promises) {
-    scan = Optional.of(new Scan(found, log));
-    KeySelection needed = found.addedTo(ownSelection);
-    if (found.isStuck()) {
-      refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
-    } else if (needed.equals(selection)) {
-      propose(log, view, step.decide(Optional.of(found)), promises);
-    } else {
-      selection = needed;
-      prepareAgain();
-    }
-  }
-
-  private void propose(KeyLog log, KeyView view, KeyStep.Proposal proposal, BallotRound promises) {
-    Duration delay =
-        update()
-            .map(keyUpdate -> keyUpdate.turn().delay(log.turn(), proposal.log().turn()))
-            .orElse(Duration.ZERO);
-    if (!deferForTurn(delay)) {
+  private void propose(KeyLog log, KeyStep.Proposal proposal, BallotRound votes) {
+    if (!deferForTurn(
+        step.turn()
+            .map(turn -> turn.delay(log.turn(), proposal.log().turn()))
+            .orElse(Duration.ZERO))) {
       acceptAndCommit(
-          proposal.log(), promises.granted().keySet(), () -> onCommitted(proposal, view));
+          proposal.log(),
+          votes,
+          () -> proposal.response().ifPresentOrElse(calls::answer, this::runAgain));
     }
   }
 
-  private void onCommitted(KeyStep.Proposal committed, KeyView view) {
-    if (committed.log().renewsOldValue(selection, view, context.nowUnixSeconds())) {
-      // The next view repairs the selected records, and the log still has the outcome.
-      beginNextStep(committed, selection);
-    } else {
-      committed
-          .response()
-          .ifPresentOrElse(calls::answer, () -> beginNextStep(committed, ownSelection));
-    }
-  }
-
-  private void beginNextStep(KeyStep.Proposal committed, KeySelection next) {
-    if (!committed.log().writes().isEmpty()) {
-      resetBallotCount();
-    }
-    committedBallot = ballot();
+  private void runAgain() {
+    resetBallotCount();
     scan = Optional.empty();
     slowBallots = 0;
-    selection = next;
     prepareAgain();
   }
 
   /** Has a quorum accept {@code log} and commit its writes, and then runs {@code whenDone}. */
-  private void acceptAndCommit(KeyLog log, Collection<Integer> firstReplicas, Runnable whenDone) {
-    MapKey key = selection.key();
-    RecordVersion ballot = ballot();
-    Bytes encoded = KeyLogFormat.encode(log);
+  private void acceptAndCommit(KeyLog log, BallotRound votes, Runnable whenDone) {
+    Set<Integer> promisers = votes.promises().keySet();
+    var accept = new ReplicaRequest.Accept(selection.key(), ballot(), KeyLogFormat.encode(log));
     Runnable whenStored =
         () -> {
-          Optional<StoredRecord> compacted = log.stateWithoutWrites(ballot);
-          compacted.ifPresent(state ->
-              calls.askAll(
-                  context.quorum().replicas(),
-                  Purpose.REPAIR,
-                  calls.newRound(),
-                  new ReplicaRequest.Repair(KeyLog.stateKey(key), state)));
+          committedBallot = accept.ballot();
+          dropWritesFrom(log, accept.ballot());
           whenDone.run();
         };
-    ReplicaRequest.AcceptKey accept = new ReplicaRequest.AcceptKey(key, ballot, encoded);
     Runnable acceptThenCommit =
-        () ->
-            propose(
-                accept,
-                firstReplicas,
-                () -> commit(new ReplicaRequest.CommitKey(key, ballot, encoded), whenStored));
+        () -> propose(accept, promisers, () -> commit(accept, log, whenStored));
     if (log.writes().isEmpty()) {
-      propose(accept, firstReplicas, whenDone);
-    } else if (task instanceof Update && ThreeReplicaCommit.appliesTo(context, firstReplicas)) {
+      propose(accept, promisers, whenDone);
+    } else if (isForClient() && ThreeReplicaCommit.appliesTo(context, promisers)) {
       proposeAndCommit(new ThreeReplicaCommit(accept, context), whenStored, acceptThenCommit);
     } else {
       acceptThenCommit.run();
     }
+  }
+
+  private void commit(ReplicaRequest.Accept chosen, KeyLog log, Runnable whenStored) {
+    awaitSteps();
+    nested.begin(
+        new CommitRound(
+            new ReplicaRequest.Commit(chosen.key(), chosen.ballot(), chosen.log()), log, context),
+        response -> {
+          if (!(response instanceof StorageResponse.Refused(Refusal refusal))) {
+            whenStored.run();
+          } else if (refusal.kind() == Refusal.Kind.LACKS_VALUE) {
+            repairRenewedValues(log);
+          } else {
+            refuse(refusal);
+          }
+        });
+  }
+
+  /** A log carries only the version of a value that it renews. The next ballot commits it again. */
+  private void repairRenewedValues(KeyLog log) {
+    StepQueue reads = new StepQueue(this, this::prepareAgain);
+    log.writes()
+        .forEach((key, write) -> {
+          if (write.isTtlChange()) {
+            reads.add(RecordRead.ofAllCopies(new Operation.Get(key), context), unused -> {});
+          }
+        });
+    reads.proceed();
+  }
+
+  private void dropWritesFrom(KeyLog committed, RecordVersion ballot) {
+    // The reference would store the log as an ordinary record.
+    committed
+        .stateWithoutWrites(ballot)
+        .filter(unused -> context.releases().isNative())
+        .ifPresent(state ->
+            calls.askAll(
+                context.quorum().replicas(),
+                calls.newRound(),
+                new ReplicaRequest.Repair(KeyLog.stateKey(selection.key()), state)));
   }
 }

@@ -9,9 +9,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
-import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.KeyView;
@@ -21,14 +19,15 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.paxos.KeyTime;
 
 /**
  * Reads a key atomically when its replicas differ, and their disks are too full to store a ballot.
  *
  * <p>Plain reads see no partial update if all updates are complete before the reads begin, and no
  * new one is chosen until they end. This class checks both in the replicas' logs. An incomplete
- * update cannot be completed while the disks are full, so the read then fails with that error.
+ * update cannot be completed while the disks are full, and an expiry cannot be recorded, so the
+ * read then fails with that error.
  *
  * @see "docs/internals/atomic-keys.md#reads"
  */
@@ -39,17 +38,17 @@ final class KeyReadWithoutBallot extends ParentCoordination {
   private record Attempt(RecordVersion ballot, KeyView view) {}
 
   private final KeySelection selection;
-  private final long nowUnixMillis;
+  private final KeyTime time;
 
   private final Map<Integer, LogStatus> logs = new HashMap<>();
   private Optional<Attempt> previousAttempt = Optional.empty();
   private int attempts;
   private int round;
 
-  KeyReadWithoutBallot(KeySelection selection, long nowUnixMillis, CoordinationContext context) {
+  KeyReadWithoutBallot(KeySelection selection, KeyTime time, CoordinationContext context) {
     super(context);
     this.selection = selection;
-    this.nowUnixMillis = nowUnixMillis;
+    this.time = time;
   }
 
   @Override
@@ -71,9 +70,8 @@ final class KeyReadWithoutBallot extends ParentCoordination {
             /* probes= */ false);
     calls.askAll(
         context.quorum().replicas(),
-        Purpose.QUERY,
         round,
-        new ReplicaRequest.ReadKey(firstField, Detail.HEADERS, context.nowUnixSeconds()));
+        new ReplicaRequest.ReadKey(firstField, Detail.HEADERS, time.nowMillis()));
   }
 
   @Override
@@ -92,8 +90,11 @@ final class KeyReadWithoutBallot extends ParentCoordination {
                 .filter(ballot -> !ballot.isAfter(previousAttempt.get().ballot))
                 .isPresent();
     if (isUnchangedSinceRead) {
-      KeySnapshot snapshot = previousAttempt.get().view.snapshotAt(nowUnixMillis);
-      calls.answer(StorageResponse.of(new Answer.Snapshot(snapshot)));
+      KeyView view = previousAttempt.get().view;
+      calls.answer(
+          view.hasExpiredRecordAt(time.nowMillis())
+              ? StorageResponse.of(Refusal.diskFull())
+              : time.snapshotOf(view));
     } else if (attempts < MAX_ATTEMPTS && latestBallot.filter(this::isComplete).isPresent()) {
       readRecords(latestBallot.get());
     } else if (calls.awaitedReplicas(round).isEmpty()) {
@@ -131,10 +132,9 @@ final class KeyReadWithoutBallot extends ParentCoordination {
   private void readRecords(RecordVersion ballot) {
     attempts++;
     round = calls.newRound();
-    new KeyViewMerge(selection, Detail.FULL, nowUnixMillis, context, nested, this::refuse)
+    new KeyViewMerge(selection, Detail.FULL, time.nowMillis(), time.nowMillis(), this)
         .begin(
-            Map.of(),
-            Set.of(),
+            List.of(),
             view -> {
               previousAttempt = Optional.of(new Attempt(ballot, view));
               askForLogs();

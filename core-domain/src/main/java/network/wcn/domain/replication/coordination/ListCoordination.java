@@ -22,7 +22,6 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.ModeSwitch;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.listing.KeyPages;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 
@@ -76,7 +75,6 @@ final class ListCoordination extends Coordination {
         Math.ceilDiv(KeyPages.countOf(list) * primary.replicaCount(), primary.members().size());
     calls.askAll(
         members,
-        Purpose.QUERY,
         ONLY_ROUND,
         new ReplicaRequest.ListKeys(
             new Operation.ListKeys(list.namespace(), list.prefix(), list.from(), keysPerOperator),
@@ -91,7 +89,7 @@ final class ListCoordination extends Coordination {
     if (reply instanceof ReplicaReply.Answered(StorageResponse response)) {
       recordReply(call.replica(), response);
     }
-    boolean isLastReply = calls.outstanding(Purpose.QUERY, ONLY_ROUND) == 0;
+    boolean isLastReply = calls.outstanding(ONLY_ROUND) == 0;
     if (keyspaces().allMatch(this::lacksOnlyAMinority)
         || (isLastReply && haveQuorumsWithout(slot -> !pages.containsKey(slot)))) {
       calls.answer(merge());

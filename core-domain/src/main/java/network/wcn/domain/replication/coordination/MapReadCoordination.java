@@ -1,270 +1,212 @@
 package network.wcn.domain.replication.coordination;
 
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
-import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.quorum.Quorum;
-import network.wcn.domain.replication.quorum.ReadPlan;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a page of a map, or its size, for a client, although its replicas may differ.
+ * Reads a page of a map, or its size.
  *
- * <p>It goes through the map {@linkplain MapSegment segment} by segment; most reads need only one.
- *
- * <pre>
- * COMPARING   -> COMPARING    a quorum agrees, and the answer depends on the next segment
- * COMPARING   -> ANSWERED     a quorum agrees on the last segment
- * COMPARING   -> RECONCILING  no quorum agrees
- * RECONCILING -> ANSWERED     the rest is merged field by field
- * RECONCILING -> COMPARING    a count differs in too many fields: the segment's median is taken
- * COMPARING,
- * RECONCILING -> PLAIN        too few replicas send metadata
- * COMPARING,
- * RECONCILING -> FINISHED     the client gets a refusal, or a count with medians in it
- * ANSWERED    -> FINISHED     all have replied; a repair is planned if one lags
- * </pre>
+ * <p>One round is enough if a quorum has the same digest: it then has every acknowledged write and
+ * delete, and a majority's clocks agree on what has expired. One of its replicas sends the fields.
+ * A large map is counted in segments. Where no quorum agrees, a {@link PageMerge} decides each
+ * field.
  */
-final class MapReadCoordination extends Coordination {
-  private enum State {
-    /** A {@link DigestComparison} runs. */
-    COMPARING,
-    /** A {@link PageReconciliation} runs. */
-    RECONCILING,
-    /**
-     * A {@link ReferenceFieldVote} or a {@link ReferenceCount} restarts the read, and answers the
-     * client.
-     */
-    PLAIN,
-    /** The client has its answer; late replies may still reveal a stale replica. */
-    ANSWERED,
-    /** Nothing is left to do, except maybe a {@link DelayedMapRepair}. */
-    FINISHED
-  }
+final class MapReadCoordination extends ParentCoordination {
+  /** How long to wait for replicas that could still make a quorum of equal digests. */
+  private static final Duration STRAGGLER_WAIT = Duration.ofMillis(25);
+
+  /** Under overload replies queue, and asking all replicas again would slow them down further. */
+  private static final Duration STRAGGLER_WAIT_UNDER_OVERLOAD = Duration.ofMillis(500);
+
+  /**
+   * Writes in flight make digests differ briefly, and listing a segment costs far more than its
+   * digest.
+   */
+  private static final int ATTEMPTS_PER_COUNTED_SEGMENT = 2;
+
+  private static final int NONE = Integer.MIN_VALUE;
 
   private final Operation.MapRead read;
+  private final OptionalLong viewUnixMillis;
+  private final List<Integer> replicas;
+  private final MergedFields result;
+  private Optional<Bytes> cursor;
+  private int attempts;
 
-  /** The comparisons so far, one for each segment. */
-  private final List<DigestComparison> comparisons = new ArrayList<>(1);
+  // The current comparison.
+  private final Map<Integer, ReplicaRequest.ReadPage> requests = new HashMap<>(8);
+  private final Map<Integer, PageCopy> copies = new LinkedHashMap<>(8);
+  private Failures failures;
+  private int round = NONE;
+  private int stragglerTimerId = NONE;
 
-  private State state = State.COMPARING;
-
-  /** Live fields in the finished segments of a count. */
-  private long liveFieldCount;
-
-  /** The finished page, held back until it is known whether another live field follows. */
-  private List<MapEntry> entries = List.of();
-
-  private @Nullable PageReconciliation reconciliation;
-  private @Nullable ReferenceFieldVote referenceVote;
-  private @Nullable ReferenceCount referenceCount;
-  private @Nullable DelayedMapRepair delayedRepair;
-
-  MapReadCoordination(Operation.MapRead read, CoordinationContext context) {
+  /** Prepares a read. An atomic step passes its time, as in {@link RequestTrailer.Page}. */
+  MapReadCoordination(
+      Operation.MapRead read, OptionalLong viewUnixMillis, CoordinationContext context) {
     super(context);
     this.read = read;
+    this.viewUnixMillis = viewUnixMillis;
+    this.replicas = context.plan().order();
+    this.result = new MergedFields(read);
+    this.cursor = read instanceof Operation.HScan scan ? scan.cursor() : Optional.empty();
+    this.failures = new Failures(replicas.size());
+  }
+
+  private boolean isCount() {
+    return read instanceof Operation.HCard;
   }
 
   @Override
   void askFirst() {
-    compare(MapSegment.firstOf(read), context.plan());
+    if (isCount() || context.releases().isNative()) {
+      compare();
+    } else {
+      merge(); // The reference sends no digests.
+    }
+  }
+
+  private void compare() {
+    round = calls.newRound();
+    stragglerTimerId = NONE;
+    requests.clear();
+    copies.clear();
+    failures = new Failures(replicas.size());
+    askUpTo(attempts++ == 0 ? context.plan().first() : replicas.size());
+    if (requests.size() < replicas.size()) {
+      calls.wakeAfter(round, context.plan().hedgeDelay());
+    }
+  }
+
+  /**
+   * Asks more replicas, up to {@code count} in total. The first is asked for the page if it is
+   * missing.
+   */
+  private void askUpTo(int count) {
+    // A count has no cursor, so it continues as a scan.
+    Operation.MapRead operation =
+        isCount() && cursor.isPresent() ? new Operation.HScan(read.mapKey(), 1, cursor) : read;
+    boolean needsPage =
+        !isCount() && copies.values().stream().allMatch(copy -> copy.page().isEmpty());
+    for (; requests.size() < count; needsPage = false) {
+      int replica = replicas.get(requests.size());
+      var request =
+          new ReplicaRequest.ReadPage(
+              operation,
+              new RequestTrailer.Page(
+                  needsPage ? Detail.FULL : Detail.DIGEST,
+                  isCount(),
+                  /* listsDead= */ false,
+                  viewUnixMillis));
+      requests.put(replica, request);
+      calls.ask(replica, round, request);
+    }
   }
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    // Each step recognizes the replies to its own calls by their round number.
-    for (DigestComparison comparison : comparisons) {
-      comparison.onReply(call, reply);
+    if (nested.onReply(call, reply) || call.round() != round || calls.isAnswered()) {
+      return;
     }
-    if (reconciliation != null) {
-      reconciliation.onReply(call, reply);
+    PageCopy.of(Objects.requireNonNull(requests.get(call.replica())), reply)
+        .ifPresentOrElse(copy -> copies.put(call.replica(), copy), () -> failures.add(reply));
+    Optional<PageCopy> agreed =
+        PageCopy.agreed(copies, context)
+            .filter(copy -> isCount() || copy.page().isPresent() || copy.liveCount() == 0);
+    boolean isLastReply = calls.outstanding(round) == 0;
+    if (agreed.isPresent()) {
+      accept(agreed.get());
+    } else if (!failures.isQuorumPossible()) {
+      refuse(failures.refusal());
+    } else if (requests.size() < replicas.size() && (isLastReply || failures.count() > 0)) {
+      askUpTo(replicas.size());
+    } else if (isLastReply) {
+      onDifference();
+    } else if (stragglerTimerId == NONE
+        && context.quorum().primary().isReachedBy(copies.keySet())) {
+      stragglerTimerId = calls.newRound();
+      calls.wakeAfter(
+          stragglerTimerId,
+          context.isOverloaded() ? STRAGGLER_WAIT_UNDER_OVERLOAD : STRAGGLER_WAIT);
     }
-    if (referenceVote != null) {
-      referenceVote.onReply(call, reply);
-    }
-    if (referenceCount != null) {
-      referenceCount.onReply(call, reply);
-    }
-    if (delayedRepair != null) {
-      delayedRepair.onReply(call, reply);
-    }
-    advance();
   }
 
   @Override
   void wakeUp(int timerId) {
-    comparisons.getLast().onWake(timerId);
-    if (delayedRepair != null) {
-      delayedRepair.onWake(timerId);
-    }
-    advance();
-  }
-
-  private void advance() {
-    if (state == State.COMPARING && !calls.isAnswered()) {
-      checkProgress(comparisons.getLast());
-    } else if (state == State.RECONCILING) {
-      checkProgress(Objects.requireNonNull(reconciliation));
-    }
-    if (state == State.ANSWERED) {
-      scheduleRepairIfReplicaIsStale();
-    }
-  }
-
-  private void compare(MapSegment segment, ReadPlan plan) {
-    state = State.COMPARING;
-    boolean wantsPage = read instanceof Operation.HScan && entries.isEmpty();
-    comparisons.add(new DigestComparison(segment, wantsPage, plan, calls));
-    comparisons.getLast().begin();
-  }
-
-  private void checkProgress(DigestComparison comparison) {
-    switch (comparison.state()) {
-      case COMPARING -> {}
-      case AGREED -> accept(comparison, comparison.agreedDigest());
-      case DIFFERENT -> {
-        if (reconciliation == null) {
-          reconcile(comparison.segment());
-        } else {
-          estimate(comparison);
-        }
-      }
-      case NO_METADATA -> readWithoutMetadata();
-      case FAILED -> giveUp(comparison.refusal());
-    }
-  }
-
-  private void checkProgress(PageReconciliation merge) {
-    switch (merge.state()) {
-      case READING, REPAIRING -> {}
-      case COMPLETE -> {
-        liveFieldCount += merge.liveCount();
-        answer(merge.page());
-      }
-      case TOO_COSTLY -> {
-        if (read instanceof Operation.HCard && !calls.isAnswered()) {
-          estimate(comparisons.getLast());
-        } else {
-          giveUp(
-              Refusal.network(
-                  "too many fields differ between replicas or were deleted; retry to continue the repair"));
-        }
-      }
-      case NO_METADATA -> readWithoutMetadata();
-      case FAILED -> giveUp(merge.refusal());
-    }
-  }
-
-  /** Takes {@code digest} as the result of a segment, and answers or continues with the next. */
-  private void accept(DigestComparison comparison, ReplicaMetadata.OfDigest digest) {
-    MapSegment segment = comparison.segment();
-    liveFieldCount += digest.liveCount();
-    if (!entries.isEmpty() && digest.liveCount() > 0) {
-      answer(entries, /* hasNext= */ true);
+    if (nested.wakeUp(timerId) || calls.isAnswered()) {
       return;
     }
-    if (entries.isEmpty()) {
-      entries = comparison.page().map(MapPage::entries).orElse(List.of());
+    if (timerId == round) {
+      askUpTo(replicas.size());
+    } else if (timerId == stragglerTimerId) {
+      onDifference();
     }
-    if (!segment.needsNextSegment(digest)) {
-      answer(entries, digest.coveredUntil().isPresent());
-    } else if (segment.isLastAllowed()) {
-      giveUp(
-          Refusal.internal("the map has too many fields, live or recently deleted, for one read"));
+  }
+
+  private void accept(PageCopy agreed) {
+    if (isCount()) {
+      result.addCount(agreed.liveCount());
+      continueAfter(agreed.until());
     } else {
-      compare(segment.next(digest), comparison.nextPlan());
+      calls.answer(
+          StorageResponse.of(
+              new Answer.Page(new MapPage(agreed.entries(), agreed.until().isPresent()))));
     }
   }
 
-  /**
-   * Takes the median count of a segment. This happens only for a large map under constant writes,
-   * where an exact size is not worth reading the whole map from every replica.
-   */
-  private void estimate(DigestComparison comparison) {
-    comparison
-        .median()
-        .ifPresentOrElse(
-            median -> accept(comparison, median),
-            () -> giveUp(Refusal.network("too few replicas reported the size of the map")));
-  }
-
-  private void reconcile(MapSegment segment) {
-    state = State.RECONCILING;
-    Quorum quorum = context.quorum();
-    reconciliation = new PageReconciliation(segment, quorum.replicas(), quorum::isReachedBy, calls);
-    reconciliation.begin();
-  }
-
-  private void readWithoutMetadata() {
-    state = State.PLAIN;
-    if (calls.isAnswered()) {
-      return;
-    }
-    switch (read) {
-      case Operation.HScan scan -> {
-        referenceVote = new ReferenceFieldVote(scan, context.plan().order(), calls);
-        referenceVote.begin();
-      }
-      case Operation.HCard hcard -> {
-        referenceCount = new ReferenceCount(hcard, context.plan().order(), calls);
-        referenceCount.begin();
-      }
-    }
-  }
-
-  /** Answers with what was merged: the page itself, or the live field that follows the page. */
-  private void answer(MapPage merged) {
-    if (entries.isEmpty()) {
-      answer(merged.entries(), merged.hasNext());
+  private void onDifference() {
+    if (isCount() && attempts < ATTEMPTS_PER_COUNTED_SEGMENT) {
+      compare();
     } else {
-      answer(entries, !merged.entries().isEmpty());
+      merge();
     }
   }
 
-  private void answer(List<MapEntry> page, boolean hasNext) {
-    // Start no further repair after a reconciliation that was too costly, because it has already
-    // reached the limit on calls for one operation.
-    boolean mayRepair =
-        reconciliation == null || reconciliation.state() == PageReconciliation.State.COMPLETE;
-    state = mayRepair ? State.ANSWERED : State.FINISHED;
-    calls.answer(
-        StorageResponse.of(
-            read instanceof Operation.HScan
-                ? new Answer.Page(new MapPage(page, hasNext))
-                : new Answer.Cardinality(liveFieldCount)));
+  private void merge() {
+    round = NONE;
+    stragglerTimerId = NONE;
+    PageMerge page =
+        new PageMerge(
+            new Operation.HScan(read.mapKey(), result.fieldsToAskFor(), cursor),
+            isCount() ? Detail.HEADERS : Detail.FULL,
+            viewUnixMillis,
+            context);
+    nested.begin(
+        page,
+        response -> {
+          if (response instanceof StorageResponse.Succeeded(Answer.Page(var merged), var unused)) {
+            merged.entries().forEach(result::add);
+            continueAfter(page.until());
+          } else {
+            // A short page is still a valid answer.
+            calls.answer(result.hasEntries() ? result.toResponse(/* hasNext= */ true) : response);
+          }
+        });
   }
 
-  /**
-   * Fails the read, unless the page is already known. Then it returns the page and says that more
-   * may follow.
-   */
-  private void giveUp(Refusal refusal) {
-    state = State.FINISHED;
-    calls.answer(
-        entries.isEmpty()
-            ? StorageResponse.of(refusal)
-            : StorageResponse.of(new Answer.Page(new MapPage(entries, /* hasNext= */ true))));
-  }
-
-  private void scheduleRepairIfReplicaIsStale() {
-    for (DigestComparison comparison : comparisons) {
-      if (comparison.awaitsStragglers()) {
-        return;
-      }
-      if (!comparison.isUnanimous()) {
-        delayedRepair = new DelayedMapRepair(comparison.segment(), calls);
-        delayedRepair.schedule();
-        break;
-      }
+  private void continueAfter(Optional<Bytes> until) {
+    cursor = until;
+    attempts = 0;
+    if (until.isEmpty() || result.isFull()) {
+      calls.answer(result.toResponse(result.isFull()));
+    } else if (isCount()) {
+      compare();
+    } else {
+      merge();
     }
-    state = State.FINISHED;
   }
 }

@@ -2,15 +2,18 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
 import java.util.List;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.PageLimits;
 
-/** Collects the live fields of a {@link PageReconciliation}: into a page, or only their number. */
+/** Collects the live fields of a map read: into a page, or only their number. */
 final class MergedFields {
   private final boolean isPage;
-  private final long maxCount;
-  private final List<MapEntry> entries = new ArrayList<>();
+  private final int maxCount;
+  private final List<MapEntry> entries = new ArrayList<>(0);
   private long count;
   private long sizeBytes;
   private boolean isFull;
@@ -18,30 +21,32 @@ final class MergedFields {
   MergedFields(Operation.MapRead read) {
     this.isPage = read instanceof Operation.HScan;
     this.maxCount =
-        read instanceof Operation.HScan scan ? PageLimits.DEFAULT.entriesOf(scan) : Long.MAX_VALUE;
+        read instanceof Operation.HScan scan
+            ? PageLimits.DEFAULT.entriesOf(scan)
+            : PageLimits.DEFAULT.maxEntries();
   }
 
   /** Adds the next live field, if it fits. */
   void add(MapEntry entry) {
-    if (!isPage) {
-      count++;
-      return;
-    }
-    long size = (long) entry.field().size() + entry.record().value().size();
-    isFull |= count == maxCount || (count > 0 && sizeBytes + size > PageLimits.DEFAULT.maxBytes());
-    if (!isFull) {
-      count++;
-      sizeBytes += size;
+    count++;
+    sizeBytes += (long) entry.field().size() + entry.record().value().size();
+    isFull |=
+        isPage && (count > maxCount || (count > 1 && sizeBytes > PageLimits.DEFAULT.maxBytes()));
+    if (isPage && !isFull) {
       entries.add(entry);
     }
   }
 
+  void addCount(long liveFields) {
+    count += liveFields;
+  }
+
   /**
-   * Returns how many fields to request, at most {@code max}: those still missing, plus one that
-   * shows whether more follow.
+   * Returns how many fields to request: those still missing, plus one that shows whether more
+   * follow.
    */
-  int fieldsToAskFor(int max) {
-    return (int) Math.min(max - 1, maxCount - count) + 1;
+  int fieldsToAskFor() {
+    return maxCount - entries.size() + 1;
   }
 
   /** Returns whether a live field was found that does not fit into the page. */
@@ -49,12 +54,12 @@ final class MergedFields {
     return isFull;
   }
 
-  /** Returns the page so far; nothing for a count. */
-  List<MapEntry> entries() {
-    return entries;
+  boolean hasEntries() {
+    return !entries.isEmpty();
   }
 
-  long count() {
-    return count;
+  StorageResponse toResponse(boolean hasNext) {
+    return StorageResponse.of(
+        isPage ? new Answer.Page(new MapPage(entries, hasNext)) : new Answer.Cardinality(count));
   }
 }

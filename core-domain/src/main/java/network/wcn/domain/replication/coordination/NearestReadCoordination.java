@@ -11,8 +11,6 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
-import network.wcn.domain.replication.paxos.ReplicaTime;
 import network.wcn.domain.replication.quorum.NearestRead;
 import network.wcn.domain.replication.quorum.ReadPlan;
 
@@ -50,11 +48,11 @@ final class NearestReadCoordination extends ParentCoordination {
         switch (read) {
           case Operation.Read plain -> calls.plainRequest(plain);
           case Operation.ReadKey(var selection) ->
-              new ReplicaRequest.ReadKey(selection, Detail.FULL, context.nowUnixSeconds());
+              new ReplicaRequest.ReadKey(selection, Detail.FULL, context.nowUnixMillis());
           default -> throw new IllegalArgumentException("one replica cannot answer " + read);
         };
     int round = calls.newRound();
-    calls.ask(replica, Purpose.QUERY, round, request);
+    calls.ask(replica, round, request);
     calls.wakeAfter(round, FALLBACK_DELAY);
   }
 
@@ -65,7 +63,7 @@ final class NearestReadCoordination extends ParentCoordination {
     if (nested.onReply(call, reply) || hasAskedMajority || calls.isAnswered()) {
       return;
     }
-    Optional<Answer> answer = answerIn(reply.withoutMapHeader());
+    Optional<Answer> answer = answerIn(reply);
     answer.map(StorageResponse::of).ifPresent(calls::answer);
     if (answer.isEmpty() || isReadRepairDue()) {
       askMajority();
@@ -82,9 +80,9 @@ final class NearestReadCoordination extends ParentCoordination {
     }
     if (metadata.orElse(null) instanceof OfKey key
         && key.view().covers(selection)
+        && key.view().servesAt(key.clockUnixMillis())
         && key.log().holds() != LogStatus.Holds.SOME) {
-      long nowMillis = ReplicaTime.of(key.clockUnixMillis(), context.nowUnixSeconds());
-      return Optional.of(new Answer.Snapshot(key.view().snapshotAt(nowMillis)));
+      return Optional.of(new Answer.Snapshot(key.view().snapshotAt(key.clockUnixMillis())));
     }
     return Optional.empty();
   }

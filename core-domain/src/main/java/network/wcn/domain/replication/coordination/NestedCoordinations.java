@@ -2,11 +2,10 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
-import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,24 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class NestedCoordinations {
 
-  /** What a parent does with the messages of one child. */
-  interface Listener {
-
-    /** Receives the child's answer, unless the parent has answered already. */
-    void onAnswer(StorageResponse response);
-
-    /** Returns the reply that the child gets. */
-    default ReplicaReply onReply(CoordinatorEffect.Ask ask, ReplicaReply reply) {
-      return reply;
-    }
-
-    /** Returns whether to tell the child that a write is done, without sending it. */
-    default boolean withholds(ReplicaRequest request) {
-      return false;
-    }
-  }
-
-  private record Child(Coordination coordination, Listener listener) {}
+  private record Child(Coordination coordination, Consumer<StorageResponse> whenAnswered) {}
 
   /** A call or a timer, as a child has emitted it. */
   private record Origin(Child child, CoordinatorEffect effect) {}
@@ -47,8 +29,9 @@ final class NestedCoordinations {
     this.calls = calls;
   }
 
-  void begin(Coordination coordination, Listener listener) {
-    Child child = new Child(coordination, listener);
+  /** Starts a child, whose answer is passed on unless the parent has answered already. */
+  void begin(Coordination coordination, Consumer<StorageResponse> whenAnswered) {
+    Child child = new Child(coordination, whenAnswered);
     children.add(child);
     forwardEffects(child, coordination.begin());
   }
@@ -58,14 +41,11 @@ final class NestedCoordinations {
     if (!(take(call.round()) instanceof Origin(Child child, CoordinatorEffect.Ask ask))) {
       return false;
     }
-    deliver(child, ask, child.listener.onReply(ask, reply));
+    forwardEffects(child, child.coordination.onReply(ask.call(), reply));
     return true;
   }
 
-  /**
-   * Forwards a timer to the child that set it; returns false if no child set it. Call it also after
-   * the parent has answered, because a child's background repair holds a permit until it has run.
-   */
+  /** Forwards a timer to the child that set it; returns false if no child set it. */
   boolean wakeUp(int timerId) {
     if (!(take(timerId) instanceof Origin(Child child, CoordinatorEffect.WakeAfter timer))) {
       return false;
@@ -79,29 +59,19 @@ final class NestedCoordinations {
     children.forEach(child -> child.coordination.refuse(refusal));
   }
 
-  private void deliver(Child child, CoordinatorEffect.Ask ask, ReplicaReply reply) {
-    forwardEffects(child, child.coordination.onReply(ask.call(), reply));
-  }
-
   private void forwardEffects(Child child, List<CoordinatorEffect> effects) {
-    List<CoordinatorEffect.Ask> withheld = new ArrayList<>(0);
     for (CoordinatorEffect effect : effects) {
       switch (effect) {
-        case CoordinatorEffect.Ask ask when child.listener.withholds(ask.request()) ->
-            withheld.add(ask);
         case CoordinatorEffect.Ask ask ->
-            calls.ask(ask.replica(), Purpose.QUERY, roundFor(child, ask), ask.request());
+            calls.ask(ask.replica(), roundFor(child, ask), ask.request());
         case CoordinatorEffect.WakeAfter timer ->
             calls.wakeAfter(roundFor(child, timer), timer.delay());
         case CoordinatorEffect.Answer(var response) -> {
           if (!calls.isAnswered()) {
-            child.listener.onAnswer(response);
+            child.whenAnswered.accept(response);
           }
         }
       }
-    }
-    for (CoordinatorEffect.Ask ask : withheld) {
-      deliver(child, ask, new ReplicaReply.Answered(WriteCoordination.DONE));
     }
   }
 

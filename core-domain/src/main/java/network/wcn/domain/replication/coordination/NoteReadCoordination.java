@@ -18,7 +18,7 @@ import network.wcn.domain.replication.StorageResponse;
 final class NoteReadCoordination extends ParentCoordination {
 
   private final Operation.GetExp read;
-  private final MapHeaderAgreement headerRead;
+  private final RecordRead headerRead;
   private Optional<StorageResponse> note = Optional.empty();
   private boolean mayUseNote;
 
@@ -28,13 +28,12 @@ final class NoteReadCoordination extends ParentCoordination {
     CoordinationContext ofMap = context.forShard(ShardId.of(map.key()), view);
     // Our replicas append the header to any field, and the reference understands this read too.
     Operation.GetExp anyField = new Operation.GetExp(map.field(Bytes.empty()));
-    this.headerRead =
-        MapHeaderAgreement.ofStored(map, ofMap, () -> new RecordReadCoordination(anyField, ofMap));
+    this.headerRead = new RecordReadCoordination(anyField, ofMap);
   }
 
   @Override
   void askFirst() {
-    nested.begin(Coordination.of(read, context), this::onNote);
+    nested.begin(Coordinations.of(read, context), this::onNote);
     nested.begin(headerRead, this::onHeader);
   }
 
@@ -48,7 +47,7 @@ final class NoteReadCoordination extends ParentCoordination {
   private void onHeader(StorageResponse response) {
     if (response instanceof StorageResponse.Refused) {
       calls.answer(response);
-    } else if (headerRead.hasHeader()) {
+    } else if (headerRead.result().mapHeader().isPresent()) {
       refuse(Refusal.Kind.NODE_IS_BEHIND.refusal());
     } else {
       mayUseNote = true;

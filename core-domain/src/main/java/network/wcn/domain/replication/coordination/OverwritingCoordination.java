@@ -34,7 +34,7 @@ final class OverwritingCoordination extends ParentCoordination {
 
   @Override
   void askFirst() {
-    nested.begin(Coordination.of(write, context), this::onPlainResult);
+    nested.begin(Coordinations.of(write, context), this::onPlainResult);
   }
 
   @Override
@@ -68,8 +68,7 @@ final class OverwritingCoordination extends ParentCoordination {
       ReadPlan plan = new ReadPlan(replicas, replicas.size(), HEDGE_DELAY);
       isOverwriting = true;
       Coordination overwrite =
-          new CompareAndSetCoordination(
-              new Overwrite(write), context.withPlan(plan).withOverload(false));
+          new KeyCoordination(new Overwrite(write), context.withPlan(plan).withOverload(false));
       nested.begin(overwrite, response -> calls.answer(resultOfOverwrite(response)));
     }
   }

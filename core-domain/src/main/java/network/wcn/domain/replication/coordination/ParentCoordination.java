@@ -1,23 +1,16 @@
 package network.wcn.domain.replication.coordination;
 
+import java.util.function.Consumer;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.StorageResponse;
 
 /**
  * A coordination that runs others as its steps. One that also has calls or timers of its own
  * overrides the methods that receive them.
  */
-abstract sealed class ParentCoordination extends Coordination
-    permits OverwritingCoordination,
-        SetExpCoordination,
-        MapHeaderAgreement,
-        FieldRepair,
-        NoteReadCoordination,
-        ConversionCoordination,
-        Proposer,
-        KeyReadCoordination,
-        KeyReadWithoutBallot,
-        NearestReadCoordination {
+public abstract class ParentCoordination extends Coordination {
 
   final NestedCoordinations nested = new NestedCoordinations(calls);
 
@@ -39,5 +32,17 @@ abstract sealed class ParentCoordination extends Coordination
   void refuse(Refusal refusal) {
     super.refuse(refusal);
     nested.stop(refusal);
+  }
+
+  /** Runs a step, and continues with its answer. If the step is refused, so is this operation. */
+  final void run(Coordination step, Consumer<Answer> next) {
+    nested.begin(
+        step,
+        response -> {
+          switch (response) {
+            case StorageResponse.Succeeded succeeded -> next.accept(succeeded.answer());
+            case StorageResponse.Refused(Refusal refusal) -> refuse(refusal);
+          }
+        });
   }
 }

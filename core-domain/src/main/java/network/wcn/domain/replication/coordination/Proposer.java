@@ -3,8 +3,6 @@ package network.wcn.domain.replication.coordination;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -17,15 +15,15 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
+import network.wcn.domain.replication.paxos.KeyLog;
 import network.wcn.domain.replication.quorum.ReadPlan;
 
 /**
- * A CASPaxos proposer. Subclasses supply the log, and decide what to propose.
+ * A CASPaxos proposer. {@link KeyCoordination} supplies the log, and decides what to propose.
  *
  * <p>The proposer collects promises from a quorum, lets the subclass examine them, and has a quorum
  * accept the proposal, which is then <em>chosen</em>. Writes that a quorum lacks are committed
@@ -55,8 +53,7 @@ import network.wcn.domain.replication.quorum.ReadPlan;
  *
  * @see "docs/internals/compare-and-set.md"
  */
-abstract sealed class Proposer extends ParentCoordination
-    permits CompareAndSetCoordination, KeyCoordination {
+abstract class Proposer extends ParentCoordination {
   /** After this many ballots the request fails, and the client tries another node. */
   private static final int MAX_BALLOTS = 24;
 
@@ -101,10 +98,6 @@ abstract sealed class Proposer extends ParentCoordination
       implements State {}
 
   private record Accepting(BallotRound votes, Runnable whenChosen) implements State {}
-
-  private record Committing(
-      int round, Runnable whenStored, Set<Integer> holders, Set<Integer> diskFull)
-      implements State {}
 
   /**
    * The prepare phase of a withdrawal. Only the promises of replicas that have not accepted the
@@ -160,18 +153,14 @@ abstract sealed class Proposer extends ParentCoordination
   /** Returns whether this proposer decides a client's write, whose outcome can be unknown. */
   abstract boolean isForClient();
 
-  /** Returns whether a proposal for which a majority has no room is withdrawn. */
-  abstract boolean withdrawsOnFullDisk();
-
   /** Returns whether an acceptor's state shows that it has not accepted the request. */
-  abstract boolean lacksRequest(Optional<StoredRecord> accepted);
+  abstract boolean lacksRequest(ReplicaMetadata.Promise promise);
 
   /** Returns an accept request that proposes the acceptor's log again, unchanged. */
-  abstract ReplicaRequest acceptUnchanged(Optional<StoredRecord> accepted);
+  abstract ReplicaRequest acceptUnchanged(ReplicaMetadata.Promise promise);
 
-  /** Returns the current ballot. A subclass may round it as its log requires. */
-  RecordVersion ballot() {
-    return ballot;
+  final RecordVersion ballot() {
+    return KeyLog.ballotFrom(ballot);
   }
 
   @Override
@@ -184,7 +173,7 @@ abstract sealed class Proposer extends ParentCoordination
     }
     state = new Delegating();
     isDelegatedOutcomeUnknown = true;
-    calls.askAll(context.quorum().replicas(), Purpose.QUERY, calls.newRound(), local.get());
+    calls.askAll(context.quorum().replicas(), calls.newRound(), local.get());
   }
 
   private void onDelegated(ReplicaReply reply) {
@@ -211,8 +200,7 @@ abstract sealed class Proposer extends ParentCoordination
 
   private void prepare() {
     if (++ballotCount > MAX_BALLOTS) {
-      refuse(
-          Refusal.internal("too many concurrent conditional writes to this record; retry later"));
+      refuse(Refusal.internal("too many concurrent conditional writes to this key; retry later"));
       return;
     }
     if (!diskFullReplicas.isEmpty()) {
@@ -258,9 +246,6 @@ abstract sealed class Proposer extends ParentCoordination
           refuse(Refusal.diskFull());
         }
       }
-      case Committing committing when committing.round == call.round() ->
-          onCommitted(committing, call.replica(), reply);
-      case Committing unused -> {}
       case Waiting unused -> {}
     }
   }
@@ -281,9 +266,7 @@ abstract sealed class Proposer extends ParentCoordination
   }
 
   private void onRoundFailed(BallotRound votes, Refusal refusal) {
-    if (state instanceof Accepting
-        && withdrawsOnFullDisk()
-        && !votes.diskFullReplicas().isEmpty()) {
+    if (state instanceof Accepting && !votes.diskFullReplicas().isEmpty()) {
       diskFullReplicas = votes.diskFullReplicas();
       prepareAgain();
     } else {
@@ -300,8 +283,7 @@ abstract sealed class Proposer extends ParentCoordination
    * accepted the values of competing proposers.
    */
   private void prepareWithdrawal() {
-    BallotRound votes =
-        new BallotRound(calls, prepareRequest(), vote -> lacksRequest(vote.accepted()));
+    BallotRound votes = new BallotRound(calls, prepareRequest(), this::lacksRequest);
     state = new PreparingWithdrawal(votes);
     votes.begin(diskFullReplicas);
   }
@@ -310,38 +292,18 @@ abstract sealed class Proposer extends ParentCoordination
   private void proposeWithdrawal(BallotRound promises) {
     state =
         new AcceptingWithdrawal(
-            askForVotes(acceptUnchanged(promises.highestAccepted()), promises.granted().keySet()));
+            askForVotes(
+                acceptUnchanged(promises.latest().getValue()), promises.promises().keySet()));
+  }
+
+  /** Ignores the replies to earlier rounds, while nested steps run. */
+  final void awaitSteps() {
+    examine((unused, ignored) -> {}, unused -> {});
   }
 
   /** Routes replies and timers to the subclass until it moves to the next state. */
   final void examine(BiConsumer<PendingCalls.Pending, ReplicaReply> onReply, IntConsumer onWake) {
     state = new Examining(onReply, onWake);
-  }
-
-  /**
-   * Runs {@code settlements}, which finish the pending writes of other Paxos logs that cover the
-   * same records. Runs {@code whenSettled} once all have succeeded.
-   *
-   * @see "docs/internals/atomic-keys.md#beside-compare-and-set"
-   */
-  final void settle(List<Coordination> settlements, Runnable whenSettled) {
-    examine((unused, ignored) -> {}, unused -> {});
-    Set<Coordination> pendingSettlements = new HashSet<>(settlements);
-    if (pendingSettlements.isEmpty()) {
-      whenSettled.run();
-    }
-    for (Coordination settlement : settlements) {
-      nested.begin(
-          settlement,
-          response -> {
-            pendingSettlements.remove(settlement);
-            if (response instanceof StorageResponse.Refused(Refusal refusal)) {
-              refuse(refusal);
-            } else if (pendingSettlements.isEmpty()) {
-              whenSettled.run();
-            }
-          });
-    }
   }
 
   /**
@@ -386,7 +348,7 @@ abstract sealed class Proposer extends ParentCoordination
             prepareAfterWaiting();
           }
         });
-    calls.ask(replica, Purpose.QUERY, round, calls.plainRequest(new Operation.Get(logKey)));
+    calls.ask(replica, round, calls.plainRequest(new Operation.Get(logKey)));
     calls.wakeAfter(round, POLL_INTERVAL);
     return true;
   }
@@ -402,42 +364,13 @@ abstract sealed class Proposer extends ParentCoordination
     state = new Accepting(askForVotes(accept, first), whenChosen);
   }
 
-  /**
-   * Does {@link #propose} and {@link #commit} at once, or runs {@code otherwise} with the same
-   * ballot.
-   */
+  /** Has a log accepted and committed at once, or runs {@code otherwise} with the same ballot. */
   final void proposeAndCommit(ThreeReplicaCommit attempt, Runnable whenStored, Runnable otherwise) {
     hasProposed = isForClient();
-    examine((unused, ignored) -> {}, unused -> {});
+    awaitSteps();
     nested.begin(
         attempt,
         response -> (response instanceof StorageResponse.Succeeded ? whenStored : otherwise).run());
-  }
-
-  /**
-   * Sends the writes of a chosen log to all replicas, and runs {@code whenStored} once a quorum has
-   * them.
-   */
-  final void commit(ReplicaRequest writes, Runnable whenStored) {
-    int round = calls.newRound();
-    state = new Committing(round, whenStored, new HashSet<>(), new HashSet<>(0));
-    calls.askAll(context.quorum().replicas(), Purpose.QUERY, round, writes);
-  }
-
-  private void onCommitted(Committing committing, int replica, ReplicaReply reply) {
-    if (reply.isStored()) {
-      committing.holders.add(replica);
-    } else if (reply.isRefused(Refusal.Kind.DISK_FULL)) {
-      committing.diskFull.add(replica);
-    }
-    if (context.quorum().isReachedBy(committing.holders)) {
-      committing.whenStored.run();
-    } else if (calls.outstanding(Purpose.QUERY, committing.round) == 0) {
-      refuse(
-          committing.diskFull.isEmpty()
-              ? Refusal.network("the record could not be written to a majority of its replicas")
-              : Refusal.diskFull());
-    }
   }
 
   /** Grants a request that takes several steps the full number of ballots for the next one. */
@@ -524,7 +457,6 @@ abstract sealed class Proposer extends ParentCoordination
       case Accepting unused -> {}
       case PreparingWithdrawal unused -> {}
       case AcceptingWithdrawal unused -> {}
-      case Committing unused -> {}
     }
   }
 

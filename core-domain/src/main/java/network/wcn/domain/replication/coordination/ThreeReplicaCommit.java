@@ -9,7 +9,6 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 
 /**
@@ -35,13 +34,13 @@ final class ThreeReplicaCommit extends Coordination {
 
   private static final Refusal DECLINED = Refusal.Kind.DECLINED.refusal();
 
-  private final ReplicaRequest.AcceptKey accept;
+  private final ReplicaRequest.Accept accept;
   private final Set<Integer> holders = new HashSet<>();
 
   /** The replicas that have voted, and have not been sent the commit. */
   private final List<Integer> voters = new ArrayList<>(1);
 
-  ThreeReplicaCommit(ReplicaRequest.AcceptKey accept, CoordinationContext context) {
+  ThreeReplicaCommit(ReplicaRequest.Accept accept, CoordinationContext context) {
     super(context);
     this.accept = accept;
   }
@@ -55,7 +54,7 @@ final class ThreeReplicaCommit extends Coordination {
 
   @Override
   void askFirst() {
-    calls.ask(context.plan().order().getFirst(), Purpose.QUERY, FIRST_ACCEPT, accept);
+    calls.ask(context.plan().order().getFirst(), FIRST_ACCEPT, accept);
     calls.wakeAfter(FIRST_ACCEPT, context.plan().hedgeDelay());
   }
 
@@ -77,11 +76,11 @@ final class ThreeReplicaCommit extends Coordination {
   private void askOthers(int nearest) {
     voters.add(nearest);
     ReplicaRequest completing =
-        new ReplicaRequest.AcceptKey(
+        new ReplicaRequest.Accept(
             accept.key(), accept.ballot(), accept.log(), /* completesQuorum= */ true);
     for (int replica : context.quorum().replicas()) {
       if (replica != nearest) {
-        calls.ask(replica, Purpose.QUERY, COMMITS, completing);
+        calls.ask(replica, COMMITS, completing);
       }
     }
   }
@@ -96,16 +95,12 @@ final class ThreeReplicaCommit extends Coordination {
     boolean isChosen = !holders.isEmpty();
     if (isChosen) {
       calls.askAll(
-          voters,
-          Purpose.QUERY,
-          COMMITS,
-          new ReplicaRequest.CommitKey(accept.key(), accept.ballot(), accept.log()));
+          voters, COMMITS, new ReplicaRequest.Commit(accept.key(), accept.ballot(), accept.log()));
       voters.clear();
     }
     if (context.quorum().isReachedBy(holders)) {
       calls.answer(WriteCoordination.DONE);
-    } else if (calls.outstanding(Purpose.QUERY, COMMITS) == 0
-        || (!isChosen && reply.vote().isPresent())) {
+    } else if (calls.outstanding(COMMITS) == 0 || (!isChosen && reply.vote().isPresent())) {
       // After a rejection, do not wait for the third replica, which may be down.
       refuse(DECLINED);
     }
@@ -113,7 +108,7 @@ final class ThreeReplicaCommit extends Coordination {
 
   @Override
   void wakeUp(int timerId) {
-    if (calls.outstanding(Purpose.QUERY, FIRST_ACCEPT) > 0) {
+    if (calls.outstanding(FIRST_ACCEPT) > 0) {
       refuse(DECLINED);
     }
   }

@@ -2,12 +2,15 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
-import network.wcn.domain.replication.coordination.PendingCalls.Purpose;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 
@@ -18,7 +21,11 @@ import network.wcn.domain.replication.quorum.Quorum;
 final class WriteCoordination extends Coordination {
   static final StorageResponse DONE = StorageResponse.of(Answer.Done.INSTANCE);
 
-  private final Operation.Write write;
+  private final ReplicaRequest.Write write;
+
+  /** For a TTL change, the request for a replica that lacks the value. */
+  private final Optional<ReplicaRequest> whole;
+
   private final List<Votes> votesBySet = new ArrayList<>(2);
 
   /** Counts the acknowledgements and failures in one replica set. */
@@ -49,24 +56,44 @@ final class WriteCoordination extends Coordination {
   }
 
   WriteCoordination(Operation.Write write, CoordinationContext context) {
+    this(
+        RequestLimits.replicaRequestFor(write, context.nowUnixSeconds()),
+        Optional.empty(),
+        context);
+  }
+
+  private WriteCoordination(
+      ReplicaRequest.Write write, Optional<ReplicaRequest> whole, CoordinationContext context) {
     super(context);
     this.write = write;
+    this.whole = whole;
     for (MajorityQuorum set : context.quorum().majorities()) {
       votesBySet.add(new Votes(set));
     }
   }
 
+  /** Returns the write of {@code value} with the expiration of {@code change}. */
+  static WriteCoordination renewing(
+      Operation.SetExp change, StoredRecord value, CoordinationContext context) {
+    boolean isLong =
+        RequestLimits.replicaRequestFor(change, context.nowUnixSeconds()).allowsLongLifetime();
+    var renewal = new ReplicaRequest.Write(change, isLong, value.header().payloadVersion());
+    StoredRecord renewed = value.merge(renewal.incoming().orElseThrow());
+    return new WriteCoordination(
+        renewal, Optional.of(new ReplicaRequest.Repair(change.recordKey(), renewed)), context);
+  }
+
   @Override
   void askFirst() {
-    calls.askAll(
-        context.quorum().replicas(),
-        Purpose.QUERY,
-        /* round= */ 0,
-        RequestLimits.replicaRequestFor(write, context.nowUnixSeconds()));
+    calls.askAll(context.quorum().replicas(), /* round= */ 0, write);
   }
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (call.round() == 0 && whole.isPresent() && reply.isRefused(Refusal.Kind.LACKS_VALUE)) {
+      calls.ask(call.replica(), /* round= */ 1, whole.get());
+      return;
+    }
     boolean hasQuorum = true;
     for (Votes votes : votesBySet) {
       votes.count(call.replica(), reply);

@@ -19,10 +19,8 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.paxos.Acceptor;
-import network.wcn.domain.replication.paxos.DecisionLog;
-import network.wcn.domain.replication.paxos.DecisionLogFormat;
 import network.wcn.domain.replication.paxos.KeyLog;
 import network.wcn.domain.replication.paxos.KeyLogFormat;
 import network.wcn.domain.verified.SignedRecord;
@@ -76,11 +74,12 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
    * none is written, and the response is {@link Refusal#diskFull}.
    */
   public GuardedWrite.Result admit(GuardedWrite.Result result) {
-    Optional<MapKey> updatedKey =
-        result.incoming().keySet().stream().flatMap(key -> KeyLog.keyOf(key).stream()).findAny();
-    if (updatedKey.isPresent()) {
-      return level == Level.ALL_WRITES
-              || level.compareTo(strictestLevelForKey(updatedKey.get(), result)) <= 0
+    if (level == Level.ALL_WRITES) {
+      return result;
+    }
+    Optional<Level> ofStep = strictestLevelForStep(result);
+    if (ofStep.isPresent()) {
+      return level.compareTo(ofStep.get()) <= 0
           ? result
           : new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull()));
     }
@@ -108,33 +107,42 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     if (MapHeader.mapOf(key).isPresent()) {
       return levelForHeader(before, after);
     }
-    Optional<RecordKey> target = Acceptor.recordOf(key);
-    if (target.isPresent()) {
-      return strictestLevelForPaxos(
-          target.get(), writeInLog(before), writeInLog(Optional.of(after)));
+    if (key.namespace().equals(Namespace.OF_BALLOTS)) {
+      return KeyLog.keyOf(key)
+          .map(map -> strictestLevelForKey(map, Map.of(key, after)))
+          .orElse(Level.DELETES_AND_TTLS);
     }
     if (isDelete(key, after)) {
       return holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
     }
-    // A value that was accepted into the decision log must be committed, or no later
-    // compare-and-set of the record could finish.
-    return levelForValue(after.payload(), before, writeInLog(stored.apply(Acceptor.stateKey(key))));
+    return levelForValue(after.payload(), before);
   }
 
   /**
-   * Returns the strictest level that accepts a step of an atomic update, which is stored or refused
-   * as a whole. Writes that this database has accepted into the key's log must be committed, or no
-   * later update could finish.
+   * Returns the strictest level that accepts a Paxos step, which is stored or refused as a whole.
    */
-  private Level strictestLevelForKey(MapKey key, GuardedWrite.Result step) {
-    if (step.response() instanceof StorageResponse.Succeeded(var unused, var metadata)
-        && metadata.orElse(null) instanceof ReplicaMetadata.KeyPromise promise) {
-      return promise.view().filter(DiskAdmission::showsNoValue).isPresent()
-          ? Level.DELETES_AND_TTLS
-          : Level.DELETES_OF_STORED_VALUES;
+  private Optional<Level> strictestLevelForStep(GuardedWrite.Result step) {
+    Optional<ReplicaMetadata.Promise> promise =
+        new ReplicaReply.Answered(step.response()).vote().flatMap(ReplicaMetadata.Vote::promise);
+    if (promise.isPresent()) {
+      return Optional.of(
+          promise.get().view().filter(DiskAdmission::showsNoValue).isPresent()
+              ? Level.DELETES_AND_TTLS
+              : Level.DELETES_OF_STORED_VALUES);
     }
+    return step.incoming().keySet().stream()
+        .flatMap(key -> KeyLog.keyOf(key).stream())
+        .findAny()
+        .map(key -> strictestLevelForKey(key, step.incoming()));
+  }
+
+  /**
+   * Writes that this database has accepted into the key's log must be committed, or no later update
+   * could finish.
+   */
+  private Level strictestLevelForKey(MapKey key, Map<RecordKey, StoredRecord> incoming) {
     RecordKey stateKey = KeyLog.stateKey(key);
-    Map<RecordKey, StoredRecord> writes = new HashMap<>(step.incoming());
+    Map<RecordKey, StoredRecord> writes = new HashMap<>(incoming);
     writes.putAll(writesInLog(key, Optional.ofNullable(writes.remove(stateKey))));
     writes.entrySet().removeAll(writesInLog(key, stored.apply(stateKey)).entrySet());
     boolean deletesOnlyAbsent =
@@ -156,7 +164,7 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     }
     return MapHeader.mapOf(key).isPresent()
         ? levelForHeader(stored.apply(key), write)
-        : levelForValue(write.payload(), stored.apply(key), Optional.empty());
+        : levelForValue(write.payload(), stored.apply(key));
   }
 
   private static Level levelForHeader(Optional<StoredRecord> before, StoredRecord after) {
@@ -173,6 +181,7 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
 
   private static boolean showsNoValue(KeyView view) {
     return view.leading().isEmpty()
+        && view.lastExpiredMillis() == 0
         && MapState.of(view.header()).hidesFieldsFrom().isEmpty()
         && view.end() != KeyView.End.GAVE_UP
         && view.named().stream()
@@ -189,44 +198,17 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   }
 
   /**
-   * Returns the strictest level that accepts a Paxos step. A decision log contains its latest
-   * write, whose value may be new to this database.
-   */
-  private Level strictestLevelForPaxos(
-      RecordKey target, Optional<StoredRecord> loggedBefore, Optional<StoredRecord> loggedAfter) {
-    Optional<StoredRecord> record = stored.apply(target);
-    if (holdsValue(target, loggedAfter) && !loggedAfter.equals(loggedBefore)) {
-      return levelForValue(loggedAfter.get().payload(), record, loggedBefore);
-    }
-    return holdsValue(target, record) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS;
-  }
-
-  /**
    * Returns the strictest level that accepts {@code value}. An empty value is treated like a TTL
    * change: it needs no more room, and the gateway stores the TTL of a hash as an empty value.
    */
-  private static Level levelForValue(
-      Bytes value, Optional<StoredRecord> record, Optional<StoredRecord> logged) {
+  private static Level levelForValue(Bytes value, Optional<StoredRecord> record) {
     int storedBytes = record.map(existing -> existing.payload().size()).orElse(0);
     if (storedBytes > 0 && value.size() <= storedBytes / 2) {
       return Level.DELETES_OF_STORED_VALUES;
     }
-    return value.isEmpty()
-            || value.size() < storedBytes
-            || hasPayload(record, value)
-            || hasPayload(logged, value)
+    return value.isEmpty() || value.size() < storedBytes || hasPayload(record, value)
         ? Level.DELETES_AND_TTLS
         : Level.ALL_WRITES;
-  }
-
-  /** Returns the write in an acceptor's state. An unreadable log counts as a value itself. */
-  private static Optional<StoredRecord> writeInLog(Optional<StoredRecord> state) {
-    return state
-        .filter(record -> record.header().kind() == PayloadKind.VALUE)
-        .flatMap(record ->
-            DecisionLogFormat.decode(record.payload(), record.header().payloadVersion())
-                .map(DecisionLog::write)
-                .orElse(state));
   }
 
   private static boolean hasPayload(Optional<StoredRecord> record, Bytes payload) {

@@ -81,10 +81,7 @@ public final class PurgeList {
   public static ReplicaRequest.ScanFields dueAt(long nowUnixSeconds, Optional<Bytes> after) {
     long expiredBefore = Math.max(1, nowUnixSeconds - Retention.PAYLOAD_GRACE_SECONDS);
     return new ReplicaRequest.ScanFields(
-        KEY,
-        new FieldFilter(
-            MapHeader.NONE, RecordVersion.NONE, DUE_OFFSET_SECONDS + expiredBefore, nowUnixSeconds),
-        after);
+        KEY, new FieldFilter.ExpiringBefore(DUE_OFFSET_SECONDS + expiredBefore), after);
   }
 
   /**
@@ -92,11 +89,12 @@ public final class PurgeList {
    */
   static ReplicaRequest.ScanFields limitedTo(
       ReplicaRequest.ScanFields request, LongSupplier gcUnixSeconds) {
-    return request.map().equals(KEY)
-        ? dueAt(
-            Math.clamp(
-                gcUnixSeconds.getAsLong(), 0, Math.max(0, request.filter().nowUnixSeconds())),
-            request.after())
+    if (!(request.filter() instanceof FieldFilter.ExpiringBefore asked)) {
+      return request;
+    }
+    ReplicaRequest.ScanFields byGc = dueAt(Math.max(0, gcUnixSeconds.getAsLong()), request.after());
+    return ((FieldFilter.ExpiringBefore) byGc.filter()).unixSeconds() < asked.unixSeconds()
+        ? new ReplicaRequest.ScanFields(request.map(), byGc.filter(), request.after())
         : request;
   }
 }

@@ -19,12 +19,10 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.RequestLimits;
-import network.wcn.domain.replication.paxos.Acceptor;
+import network.wcn.domain.replication.listing.KeyScan;
 import network.wcn.domain.replication.paxos.KeyAcceptor;
-import network.wcn.domain.replication.paxos.LocalDecision;
+import network.wcn.domain.replication.paxos.KeyStep;
 import network.wcn.domain.replication.paxos.LocalKeyDecision;
-import network.wcn.domain.replication.reads.ExactExpiry;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 
@@ -40,17 +38,14 @@ import network.wcn.domain.verified.SignatureCheck;
  * @see "docs/internals/read-write-path.md"
  */
 public record ReplicaHandler(
-    StorageReads reads,
-    Supplier<MissingShards> missing,
-    FieldSummaries summaries,
-    LongSupplier gcUnixSeconds) {
+    StorageReads reads, Supplier<MissingShards> missing, LongSupplier gcUnixSeconds) {
 
   /** Returns what to do for a message from a node. Does not read the store. */
   public ReplicaStep handle(StorageRequest message, long clockUnixMillis) {
     Optional<ReplicaRequest> request = ReplicaMessages.fromWire(message);
     return request.isPresent()
         ? handle(request.get(), clockUnixMillis)
-        : new ReplicaStep.Respond(StorageResponse.of(LocalDecision.DECLINED));
+        : new ReplicaStep.Respond(StorageResponse.of(Refusal.Kind.DECLINED.refusal()));
   }
 
   private ReplicaStep handle(ReplicaRequest request, long clockUnixMillis) {
@@ -60,52 +55,44 @@ public record ReplicaHandler(
     }
     return switch (request) {
       case ReplicaRequest.Read read -> new ReplicaStep.ReadStore(read, reads);
+      case ReplicaRequest.ReadPage read -> new ReplicaStep.ReadPage(read, reads);
       case ReplicaRequest.Write write -> write(write);
       case ReplicaRequest.Repair(var key, var record) -> merge(request, key, record);
-      case ReplicaRequest.Paxos paxos ->
-          new ReplicaStep.CommitGuarded(request, new Acceptor(paxos, reads, clockUnixMillis));
-      case ReplicaRequest.Decide(var operation, long now) ->
-          new ReplicaStep.CommitGuarded(
-              request, new LocalDecision(operation, reads, now, clockUnixMillis));
       case ReplicaRequest.ReadKey read -> new ReplicaStep.ReadKey(read, reads);
-      case ReplicaRequest.KeyPaxos paxos ->
+      case ReplicaRequest.Paxos paxos ->
           new ReplicaStep.CommitGuarded(request, new KeyAcceptor(paxos, reads, clockUnixMillis));
-      case ReplicaRequest.DecideKey decide ->
+      case ReplicaRequest.Decide decide ->
           new ReplicaStep.CommitGuarded(
-              request,
-              new LocalKeyDecision(
-                  decide.operation(), reads, decide.nowUnixSeconds(), clockUnixMillis));
+              request, new LocalKeyDecision(decide, reads, clockUnixMillis));
       case ReplicaRequest.ScanFields scan ->
-          new ReplicaStep.ScanFields(PurgeList.limitedTo(scan, gcUnixSeconds), reads, summaries);
+          new ReplicaStep.ScanFields(PurgeList.limitedTo(scan, gcUnixSeconds), reads);
       // Nodes of 0.8.0 list their own namespace to find out whether a database is ours.
       case ReplicaRequest.ListKeys(var list, var unused)
           when list.namespace().equals(Namespace.OF_NODES) ->
           new ReplicaStep.Respond(StorageResponse.of(new Answer.Keys(List.of(), ShardId.COUNT)));
       case ReplicaRequest.ListKeys(var list, long now) ->
           new ReplicaStep.ScanKeys(
-              list, new ExactExpiry(reads.records(), now, clockUnixMillis), missing);
+              list, new KeyScan.Times(now * 1_000, clockUnixMillis), reads.records(), missing);
     };
   }
 
   private static Optional<Refusal> checkLimits(ReplicaRequest request, long nowUnixSeconds) {
     return switch (request) {
-      case ReplicaRequest.Write(var write, boolean allowsLongLifetime) ->
-          (allowsLongLifetime ? RequestLimits.OF_LONG_LIFETIMES : RequestLimits.OF_DATABASE)
-              .check(write, nowUnixSeconds);
+      case ReplicaRequest.Write write ->
+          (write.allowsLongLifetime() ? RequestLimits.OF_LONG_LIFETIMES : RequestLimits.OF_DATABASE)
+              .check(write.operation(), nowUnixSeconds);
       case ReplicaRequest.Repair repair ->
           RequestLimits.OF_REPLICATION.check(repair.asWrite(), nowUnixSeconds);
-      // A ballot is stored as a version, so check it as the version of a write.
       case ReplicaRequest.Paxos paxos ->
-          RequestLimits.OF_REPLICATION.check(
-              new Operation.Del(paxos.key(), paxos.ballot()), nowUnixSeconds);
-      case ReplicaRequest.KeyPaxos paxos ->
           checkUpdate(KeySelection.of(paxos.key()), paxos.ballot(), nowUnixSeconds);
-      case ReplicaRequest.DecideKey(var update, var unused) ->
-          checkUpdate(update.selection(), update.id().time(), nowUnixSeconds);
+      case ReplicaRequest.Decide decide -> {
+        KeyStep step = LocalKeyDecision.stepOf(decide.operation());
+        yield checkUpdate(step.selection(), step.id().orElseThrow().time(), nowUnixSeconds);
+      }
       case ReplicaRequest.Read unused -> Optional.empty();
+      case ReplicaRequest.ReadPage unused -> Optional.empty();
       case ReplicaRequest.ReadKey unused -> Optional.empty();
       case ReplicaRequest.ScanFields unused -> Optional.empty();
-      case ReplicaRequest.Decide unused -> Optional.empty();
       case ReplicaRequest.ListKeys unused -> Optional.empty();
     };
   }
@@ -126,7 +113,7 @@ public record ReplicaHandler(
 
   private static ReplicaStep write(ReplicaRequest.Write request) {
     Operation.Write write = request.operation();
-    Optional<StoredRecord> record = write.incoming();
+    Optional<StoredRecord> record = request.incoming();
     if (record.isPresent()) {
       return merge(request, write.recordKey(), record.get());
     }
@@ -137,8 +124,11 @@ public record ReplicaHandler(
   }
 
   private static ReplicaStep merge(ReplicaRequest request, RecordKey key, StoredRecord record) {
-    return SignatureCheck.appliesTo(key)
-        ? new ReplicaStep.CheckSignature(request, key, record)
+    if (SignatureCheck.appliesTo(key)) {
+      return new ReplicaStep.CheckSignature(request, key, record);
+    }
+    return record.isTtlChange() && !record.header().payloadVersion().isNone()
+        ? new ReplicaStep.CommitGuarded(request, new Renewal(key, record))
         : new ReplicaStep.Commit(request, key, record);
   }
 }

@@ -3,7 +3,6 @@ package network.wcn.domain.replication.handler;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
@@ -15,10 +14,8 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.listing.KeyScan;
-import network.wcn.domain.replication.paxos.FieldScans;
 import network.wcn.domain.replication.paxos.KeyReads;
-import network.wcn.domain.replication.reads.ExactExpiry;
-import network.wcn.domain.replication.reads.FieldSummaries;
+import network.wcn.domain.replication.reads.FieldScanner;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.verified.SignatureCheck;
 import network.wcn.domain.verified.SignedWrite;
@@ -76,7 +73,21 @@ public sealed interface ReplicaStep {
 
       return reads
           .from(records, isOverdue)
-          .answerAt(request.operation(), request.metadata(), clockUnixMillis);
+          .answer(request.operation(), request.metadata(), clockUnixMillis);
+    }
+  }
+
+  /** A read of a page or a count, with its digest. */
+  record ReadPage(ReplicaRequest.ReadPage request, StorageReads reads) implements Read {
+    @Override
+    public Operation operation() {
+      return request.operation();
+    }
+
+    @Override
+    public StorageResponse answer(
+        RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
+      return reads.from(records, isOverdue).answer(request, clockUnixMillis);
     }
   }
 
@@ -95,8 +106,7 @@ public sealed interface ReplicaStep {
   }
 
   /** A search for the fields that a change of a whole map has to rewrite. */
-  record ScanFields(ReplicaRequest.ScanFields request, StorageReads reads, FieldSummaries summaries)
-      implements Read {
+  record ScanFields(ReplicaRequest.ScanFields request, StorageReads reads) implements Read {
     /** Returns a count, which reads the same records. */
     @Override
     public Operation operation() {
@@ -106,24 +116,22 @@ public sealed interface ReplicaStep {
     @Override
     public StorageResponse answer(
         RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
-      // The summaries need a reader that sees all writes so far, which a shared snapshot may not.
-      return reads.isComplete(KeySelection.of(request.map()).single())
-          ? ReplicaMessages.reply(
-              FieldScans.answer(request, reads.records(), reads.limits(), summaries))
+      return reads.isComplete(request.map())
+          ? ReplicaMessages.reply(FieldScanner.scan(request, records, reads.limits()))
           : StorageResponse.of(Refusal.refilling());
     }
   }
 
   /** Respond with {@link #answer}, on a thread that may scan the store for a long time. */
-  record ScanKeys(Operation.ListKeys list, ExactExpiry now, Supplier<MissingShards> missing)
+  record ScanKeys(
+      Operation.ListKeys list,
+      KeyScan.Times times,
+      RecordReader headers,
+      Supplier<MissingShards> missing)
       implements Serve {
     /** Returns the response. */
     public StorageResponse answer(KeyScan.Records records) {
-      return KeyScan.answer(
-          list,
-          records.withMapHeaders(list.namespace(), now).withExactExpiry(now),
-          missing,
-          now.nowUnixSeconds());
+      return KeyScan.answer(list, records, headers, missing, times);
     }
   }
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -21,9 +20,9 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.reads.ExactExpiry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,36 +55,6 @@ public final class KeyScan {
         Optional<RecordKey> from,
         BiPredicate<RecordKey, StoredRecord> visitor);
 
-    /** Returns these records with {@code expiry} applied. */
-    default Records withExactExpiry(ExactExpiry expiry) {
-      return (shards, from, visitor) ->
-          walk(shards, from, (key, record) -> visitor.test(key, expiry.applyTo(record)));
-    }
-
-    /** Returns these records with the headers of the maps in {@code namespace} applied. */
-    default Records withMapHeaders(Namespace namespace, ExactExpiry now) {
-      Map<MapKey, MapState> states = new HashMap<>();
-      Function<MapKey, MapState> readState = map -> MapState.read(now.records(), map);
-      return (shards, from, visitor) ->
-          walk(
-              shards,
-              from,
-              (key, record) ->
-                  visitor.test(
-                      key,
-                      key instanceof RecordKey.Field field && key.namespace().equals(namespace)
-                          ? under(states.computeIfAbsent(field.map(), readState), record, now)
-                          : record));
-    }
-
-    /** This replica may have missed a renewal, so the field of an expired map is only in doubt. */
-    private static StoredRecord under(MapState state, StoredRecord stored, ExactExpiry now) {
-      StoredRecord field = state.header().appliedTo(stored);
-      return now.hasExpired(state) && field.isLive(now.nowUnixSeconds())
-          ? StoredRecord.bareExpiration(field.header().expiration(), field.header().version())
-          : field;
-    }
-
     /** Returns the records of an in-memory map, which must be sorted in that same order. */
     static Records of(NavigableMap<RecordKey, StoredRecord> all) {
       return (shards, from, visitor) -> {
@@ -102,27 +71,34 @@ public final class KeyScan {
     }
   }
 
+  /** A key is listed if it is live by either clock, and is sure only if it is by the replica's. */
+  public record Times(long coordinatorUnixMillis, long clockUnixMillis) {}
+
   private final Operation.ListKeys list;
-  private final long nowUnixSeconds;
+  private final RecordReader headers;
+  private final Times times;
+  private final Map<MapKey, MapState> maps = new HashMap<>();
   private final Map<ListedKey, ListedKey> byName = new LinkedHashMap<>();
   private long cost;
   private @Nullable MapKey currentMap;
   private int fieldsScanned;
   private Optional<RecordKey> seekTarget = Optional.empty();
 
-  private KeyScan(Operation.ListKeys list, long nowUnixSeconds) {
+  private KeyScan(Operation.ListKeys list, RecordReader headers, Times times) {
     this.list = list;
-    this.nowUnixSeconds = nowUnixSeconds;
+    this.headers = headers;
+    this.times = times;
   }
 
   /** Returns a database's answer to {@code list}. */
   public static StorageResponse answer(
       Operation.ListKeys list,
       Records records,
+      RecordReader headers,
       Supplier<MissingShards> missing,
-      long nowUnixSeconds) {
+      Times times) {
     if (missing.get().shards().isEmpty()) {
-      StorageResponse page = new KeyScan(list, nowUnixSeconds).scan(records);
+      StorageResponse page = new KeyScan(list, headers, times).scan(records);
       // Check again, because a backup may have been restored during the scan.
       if (missing.get().shards().isEmpty()) {
         return page;
@@ -164,11 +140,18 @@ public final class KeyScan {
 
   private void collectKey(RecordKey key, RecordHeader header) {
     ListedKey name = new ListedKey(key.key(), key instanceof RecordKey.Field, ListedKey.UNSURE);
-    if (header.isLive(nowUnixSeconds)) {
+    MapState map =
+        key instanceof RecordKey.Field field
+            ? maps.computeIfAbsent(field.map(), each -> MapState.read(headers, each))
+            : MapState.NONE;
+    if (map.shows(header, times.clockUnixMillis)) {
       ListedKey live = new ListedKey(name.key(), name.isMap(), evidenceOf(key, header));
       byName.merge(name, live, (first, unused) -> first.isSure() ? first : live);
-    } else if (seekTarget.isPresent() || header.mayExtendValue(nowUnixSeconds)) {
-      // The key may still be live: in a field that the seek skips, or on another replica.
+    } else if (seekTarget.isPresent()
+        || (header.isLiveAtMillis(Math.min(times.coordinatorUnixMillis, times.clockUnixMillis))
+            && !map.header().hides(header))) {
+      // The key may still be live: in a field that the seek skips, by the other clocks, or because
+      // this replica has missed a renewal of the map.
       byName.putIfAbsent(name, name);
     }
   }

@@ -9,66 +9,62 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.InvariantException;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.admission.FutureVersions;
 
 /**
- * The value that a key's replicas agree on through Paxos: the writes of the latest atomic update,
- * and each client's latest outcome.
+ * The value that a key's replicas agree on through Paxos: the writes of the latest atomic step, and
+ * each client's latest outcome.
  *
  * <p>A proposer replaces or drops the writes only after a quorum has stored them. So only the
- * latest update can be incomplete. If a log still contains its writes, every replica that has
+ * latest step can be incomplete. If a log still contains its writes, every replica that has
  * committed the log has all of them. If a log has dropped its writes, a quorum has them.
  *
- * @param writes the latest update's writes to the key's single record, its fields and its {@link
- *     MapHeader}
- * @param writtenAt the time of the request that made {@code writes}
- * @param latest the highest version that any update in this log has written
+ * @param writes to the key's single record, its fields and its {@link MapHeader}
+ * @param decidedAtMillis the time of the latest step. What had expired by then stays expired
+ * @param latest the highest version that any step in this log has written
  * @param horizon requests up to this time may have been decided, but their outcomes have been
  *     dropped
- * @see "docs/internals/atomic-keys.md"
  */
 public record KeyLog(
     Map<RecordKey, StoredRecord> writes,
-    RecordVersion writtenAt,
+    long decidedAtMillis,
     RecordVersion latest,
     List<Outcome> outcomes,
     RecordVersion horizon,
     Optional<Turn> turn) {
-  /** The log of a key that has had no update lately. */
+  /** The log of a key that has had no step lately. */
   public static final KeyLog EMPTY =
-      new KeyLog(
-          Map.of(),
-          RecordVersion.NONE,
-          RecordVersion.NONE,
-          List.of(),
-          RecordVersion.NONE,
-          Optional.empty());
+      new KeyLog(Map.of(), 0, RecordVersion.NONE, List.of(), RecordVersion.NONE, Optional.empty());
 
-  static final int MAX_OUTCOMES = 192;
+  /** How long a log outlives its last ballot, and how long its writes can still be committed. */
+  public static final long LIFETIME_SECONDS = Retention.PAYLOAD_GRACE_SECONDS;
 
-  /** The time that a replica has to fetch a younger value before it becomes old. */
-  private static final long CATCH_UP_SECONDS = Retention.TOMBSTONE_TTL_SECONDS / 2;
+  static final int MAX_OUTCOMES = 256;
 
-  /** Distinguishes the state key of a key's log from those of its records' logs. */
-  static final byte STATE_KIND = 2;
+  /**
+   * How long an outcome is kept. This exceeds the possible clock difference between two requests.
+   */
+  private static final long OUTCOME_RETENTION_SECONDS = 900;
+
+  /** The byte after the namespace in the keys of an acceptor's two records. */
+  private static final byte LOG_KIND = 2;
+
+  private static final byte PROMISE_KIND = 3;
 
   /** A committed log keeps up to this many writes, which readers can check cheaply. */
   private static final int MAX_KEPT_WRITES = 8;
@@ -78,8 +74,7 @@ public record KeyLog(
   /**
    * A client's latest decided request.
    *
-   * @param written the highest version that it has written; {@link RecordVersion#NONE} after a
-   *     conflict
+   * @param written the version that it has written; {@link RecordVersion#NONE} after a conflict
    */
   public record Outcome(UpdateId id, RecordVersion written) {
     Answer.Decided answer() {
@@ -98,10 +93,19 @@ public record KeyLog(
     outcomes = List.copyOf(outcomes);
   }
 
-  /** Returns where an acceptor stores its promise and its log for {@code key}. */
+  /** Returns where an acceptor stores the log for {@code key}, with its ballot as the version. */
   public static RecordKey stateKey(MapKey key) {
+    return keyOfKind(key, LOG_KIND);
+  }
+
+  /** Returns the empty record whose version is the ballot that an acceptor has promised. */
+  public static RecordKey promiseKey(MapKey key) {
+    return keyOfKind(key, PROMISE_KIND);
+  }
+
+  private static RecordKey keyOfKind(MapKey key, byte kind) {
     return new RecordKey.Field(
-        Namespace.OF_BALLOTS, key.key(), key.namespace().toBytes().concat(Bytes.of(STATE_KIND)));
+        Namespace.OF_BALLOTS, key.key(), key.namespace().toBytes().concat(Bytes.of(kind)));
   }
 
   /** The inverse of {@link #stateKey}; returns empty if {@code state} holds no key's log. */
@@ -109,24 +113,28 @@ public record KeyLog(
     return state instanceof RecordKey.Field field
             && field.namespace().equals(Namespace.OF_BALLOTS)
             && field.field().size() == Namespace.SIZE_BYTES + 1
-            && field.field().at(Namespace.SIZE_BYTES) == STATE_KIND
+            && field.field().at(Namespace.SIZE_BYTES) == LOG_KIND
         ? Optional.of(
             new MapKey(
                 Namespace.fromBytes(field.field().slice(0, Namespace.SIZE_BYTES)), state.key()))
         : Optional.empty();
   }
 
-  /**
-   * Decodes the log in an acceptor's state, and drops what is obsolete at the Unix second {@code
-   * now}. Returns {@link #EMPTY} if no log was accepted, and an empty optional if the log is
-   * unreadable.
-   */
-  public static Optional<KeyLog> of(MapKey key, Optional<StoredRecord> state, long now) {
+  /** Returns the encoded log in an acceptor's record, unless GC has dropped it. */
+  public static Optional<Bytes> encodedIn(Optional<StoredRecord> state) {
     return state
         .filter(record -> record.header().kind() == PayloadKind.VALUE)
-        .map(record ->
-            KeyLogFormat.decode(key, record.payload()).map(log -> log.withoutObsoleteEntries(now)))
-        .orElse(Optional.of(EMPTY));
+        .map(StoredRecord::payload);
+  }
+
+  /**
+   * Decodes a log, and drops what is obsolete at the Unix second {@code now}. Returns {@link
+   * #EMPTY} if there is none, and an empty optional if it is unreadable.
+   */
+  public static Optional<KeyLog> of(MapKey key, Optional<Bytes> encoded, long now) {
+    return encoded.isEmpty()
+        ? Optional.of(EMPTY)
+        : KeyLogFormat.decode(key, encoded.get()).map(log -> log.withoutObsoleteEntries(now));
   }
 
   /**
@@ -134,10 +142,9 @@ public record KeyLog(
    * from a time when the clocks were far ahead, which would make all later ones look too old.
    */
   private KeyLog withoutObsoleteEntries(long now) {
-    boolean areWritesOld = writtenAt.unixSeconds() + DecisionLog.LIFETIME_SECONDS <= now;
     return new KeyLog(
-        areWritesOld ? Map.of() : writes,
-        writtenAt,
+        decidedAtMillis / 1_000 + LIFETIME_SECONDS <= now ? Map.of() : writes,
+        decidedAtMillis,
         latest,
         outcomes.stream().filter(each -> !FutureVersions.isFarAhead(each.id.time(), now)).toList(),
         FutureVersions.isFarAhead(horizon, now) ? RecordVersion.NONE : horizon,
@@ -151,13 +158,24 @@ public record KeyLog(
     return new RecordVersion(ballot.micros() + (ballot.micros() & 1));
   }
 
-  /** Returns an acceptor's state once it has accepted this log. */
+  /**
+   * Returns one of an acceptor's records. It is kept for an hour by the ballot and by the given
+   * clock.
+   */
+  static StoredRecord recordOf(Bytes content, RecordVersion ballot, long nowUnixMillis) {
+    return StoredRecord.value(
+        content,
+        new Expiration(Math.max(ballot.unixSeconds(), nowUnixMillis / 1_000) + LIFETIME_SECONDS),
+        ballot);
+  }
+
+  /** Returns an acceptor's record once it has accepted this log. */
   public StoredRecord stateAt(RecordVersion ballot) {
-    return StoredRecord.value(KeyLogFormat.encode(this), Acceptor.expirationOf(ballot), ballot);
+    return recordOf(KeyLogFormat.encode(this), ballot, decidedAtMillis);
   }
 
   /**
-   * Returns the state that may replace a chosen log once a quorum has its writes, if those are too
+   * Returns the record that may replace a chosen log once a quorum has its writes, if those are too
    * large to keep. It has the odd ballot after {@code ballot}, which no proposer uses.
    */
   public Optional<StoredRecord> stateWithoutWrites(RecordVersion ballot) {
@@ -167,38 +185,31 @@ public record KeyLog(
     }
     return writes.size() <= MAX_KEPT_WRITES && bytes <= MAX_KEPT_BYTES
         ? Optional.empty()
-        : Optional.of(withoutWrites().stateAt(new RecordVersion(ballot.micros() + 1)));
+        : Optional.of(withoutWrites().stateAt(ballot.next()));
   }
 
   /** Returns this log for a proposer that knows that a quorum has its writes. */
   public KeyLog withoutWrites() {
-    return new KeyLog(Map.of(), writtenAt, latest, outcomes, horizon, turn);
+    return new KeyLog(Map.of(), decidedAtMillis, latest, outcomes, horizon, turn);
   }
 
-  /**
-   * Returns whether a write changes only the TTL of an {@linkplain OldValues old value}, or of one
-   * that soon will be. A replica that lacks the value stores that write too.
-   *
-   * @param view the records of {@code selection} before the writes
-   */
-  public boolean renewsOldValue(KeySelection selection, KeyView view, long nowUnixSeconds) {
-    List<RecordKey> named = selection.named();
-    for (int i = 0; i < named.size(); i++) {
-      StoredRecord write = writes.get(named.get(i));
-      if (write != null
-          && write.header().kind() == PayloadKind.NONE
-          && view.named()
-              .get(i)
-              .filter(old -> OldValues.isOldValue(old.header(), nowUnixSeconds + CATCH_UP_SECONDS))
-              .isPresent()) {
-        return true;
-      }
+  /** Returns the log after a step at {@code nowMillis}. */
+  KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, long nowMillis) {
+    RecordVersion highest = latest;
+    for (StoredRecord record : newWrites.values()) {
+      highest = highest.max(record.header().version());
     }
-    return false;
+    return new KeyLog(newWrites, nowMillis, highest, outcomes, horizon, turn);
   }
 
   public KeyLog withTurn(Optional<Turn> next) {
-    return new KeyLog(writes, writtenAt, latest, outcomes, horizon, next);
+    return new KeyLog(writes, decidedAtMillis, latest, outcomes, horizon, next);
+  }
+
+  KeyLog withHorizonAtLeast(RecordVersion time) {
+    return time.isAfter(horizon)
+        ? new KeyLog(writes, decidedAtMillis, latest, outcomes, time, turn)
+        : this;
   }
 
   /**
@@ -208,7 +219,11 @@ public record KeyLog(
   LogStatus.Holds heldBy(Function<RecordKey, Optional<RecordHeader>> stored) {
     int held = 0;
     for (Map.Entry<RecordKey, StoredRecord> write : writes.entrySet()) {
-      held += DecisionLog.isMissingIn(write.getValue(), stored.apply(write.getKey())) ? 0 : 1;
+      RecordHeader wanted = write.getValue().header();
+      held +=
+          stored.apply(write.getKey()).filter(header -> header.includes(wanted)).isPresent()
+              ? 1
+              : 0;
     }
     if (held == writes.size()) {
       return LogStatus.Holds.ALL;
@@ -234,57 +249,47 @@ public record KeyLog(
     if (logged.isPresent() && logged.get().id.sequence() == id.sequence()) {
       return Optional.of(logged.get().answer());
     }
-    boolean isNew =
-        logged.map(last -> last.id.sequence() < id.sequence()).orElse(id.time().isAfter(horizon));
-    return isNew
-        ? Optional.empty()
-        : Optional.of(new Answer.Decided(Answer.Decided.Outcome.UNKNOWN, horizon));
-  }
-
-  /** Returns the log after {@code request} was applied. */
-  KeyLog afterWrites(Operation.UpdateKey request, Map<RecordKey, StoredRecord> newWrites) {
-    if (newWrites.isEmpty()) {
-      throw new InvariantException("an applied update has no writes");
+    if (logged.map(last -> last.id.sequence() < id.sequence()).orElse(id.time().isAfter(horizon))) {
+      return Optional.empty();
     }
+    RecordVersion latestRequest =
+        outcomes.stream().map(each -> each.id.time()).reduce(horizon, RecordVersion::max);
+    return Optional.of(new Answer.Decided(Answer.Decided.Outcome.UNKNOWN, latestRequest));
+  }
+
+  /** Returns the proposal in which this log's writes are those of the request {@code id}. */
+  KeyStep.Proposal applied(UpdateId id, Turn ofRequest, RecordVersion written) {
+    Outcome outcome = new Outcome(id, written);
+    return new KeyStep.Proposal(
+        withTurn(turn.filter(ofRequest::precedes)).withOutcome(outcome), outcome.answer());
+  }
+
+  /** Returns the log after a request was not applied. */
+  KeyLog afterConflict(UpdateId id, Turn ofRequest) {
+    return withTurn(ofRequest.claim(turn)).withOutcome(new Outcome(id, RecordVersion.NONE));
+  }
+
+  KeyLog withoutOutcomeOf(long client) {
     return new KeyLog(
-            Map.of(), writtenAt, latest, outcomes, horizon, turn.filter(request.turn()::precedes))
-        .withWrites(newWrites, request.id().time())
-        .withOutcome(new Outcome(request.id(), highestVersionOf(newWrites)));
-  }
-
-  /** Returns the log after writes that decide no client's request. */
-  public KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, RecordVersion time) {
-    RecordVersion written = highestVersionOf(newWrites);
-    return new KeyLog(
-        newWrites, time, written.isAfter(latest) ? written : latest, outcomes, horizon, turn);
-  }
-
-  private static RecordVersion highestVersionOf(Map<RecordKey, StoredRecord> records) {
-    RecordVersion highest = RecordVersion.NONE;
-    for (StoredRecord record : records.values()) {
-      RecordVersion version = record.header().version();
-      highest = version.isAfter(highest) ? version : highest;
-    }
-    return highest;
-  }
-
-  /** Returns the log after {@code request} was not applied. */
-  KeyLog afterConflict(Operation.UpdateKey request) {
-    return new KeyLog(Map.of(), writtenAt, latest, outcomes, horizon, request.turn().claim(turn))
-        .withOutcome(new Outcome(request.id(), RecordVersion.NONE));
+        writes,
+        decidedAtMillis,
+        latest,
+        outcomes.stream().filter(each -> each.id.client() != client).toList(),
+        horizon,
+        turn);
   }
 
   private KeyLog withOutcome(Outcome outcome) {
     List<Outcome> kept = new ArrayList<>(outcomes);
     kept.removeIf(each -> each.id.client() == outcome.id.client());
     kept.sort(Comparator.comparing(each -> each.id.time()));
-    long oldestSeconds = outcome.id.time().unixSeconds() - DecisionLog.DECISION_RETENTION_SECONDS;
+    long oldestSeconds = outcome.id.time().unixSeconds() - OUTCOME_RETENTION_SECONDS;
     RecordVersion newHorizon = horizon;
     while (kept.size() >= MAX_OUTCOMES
         || (!kept.isEmpty() && kept.getFirst().id.time().unixSeconds() < oldestSeconds)) {
-      newHorizon = Collections.max(List.of(newHorizon, kept.removeFirst().id.time()));
+      newHorizon = newHorizon.max(kept.removeFirst().id.time());
     }
     kept.add(outcome);
-    return new KeyLog(writes, writtenAt, latest, kept, newHorizon, turn);
+    return new KeyLog(writes, decidedAtMillis, latest, kept, newHorizon, turn);
   }
 }

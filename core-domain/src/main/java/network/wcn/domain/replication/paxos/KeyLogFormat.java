@@ -29,7 +29,7 @@ import network.wcn.domain.record.StoredRecord;
 public final class KeyLogFormat {
   private static final byte FORMAT = 1;
 
-  /** Format, three versions, the turn, and the numbers of outcomes and writes. */
+  /** Format, the time, two versions, the turn, and the numbers of outcomes and writes. */
   private static final int FIXED_BYTES = 1 + 4 * Long.BYTES + 3 * Short.BYTES;
 
   private static final int OUTCOME_BYTES = 4 * Long.BYTES;
@@ -51,7 +51,7 @@ public final class KeyLogFormat {
     ByteBuffer out =
         ByteBuffer.allocate(size)
             .put(FORMAT)
-            .putLong(log.writtenAt().micros())
+            .putLong(log.decidedAtMillis() * 1_000)
             .putLong(log.latest().micros())
             .putLong(log.horizon().micros())
             .putLong(log.turn().map(turn -> turn.since().micros()).orElse(0L))
@@ -109,7 +109,7 @@ public final class KeyLogFormat {
   }
 
   private static KeyLog read(MapKey key, ByteBuffer in) {
-    RecordVersion writtenAt = readVersion(in);
+    long decidedAtMillis = in.getLong() / 1_000;
     RecordVersion latest = readVersion(in);
     RecordVersion horizon = readVersion(in);
     Optional<Turn> turn =
@@ -123,7 +123,7 @@ public final class KeyLogFormat {
     for (int left = in.getShort(); left > 0; left--) {
       writes.put(readTarget(key, in), readWrite(in));
     }
-    return new KeyLog(writes, writtenAt, latest, outcomes, horizon, turn);
+    return new KeyLog(writes, decidedAtMillis, latest, outcomes, horizon, turn);
   }
 
   private static RecordKey readTarget(MapKey key, ByteBuffer in) {

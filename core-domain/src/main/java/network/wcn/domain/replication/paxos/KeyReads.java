@@ -1,6 +1,5 @@
 package network.wcn.domain.replication.paxos;
 
-import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Refusal;
@@ -22,19 +21,10 @@ import network.wcn.domain.replication.reads.StorageReads;
  * Answers an atomic read of a key at one replica, without a ballot and without writing.
  *
  * <p>The store cannot read several records atomically. So the replica reads the key's log before
- * and after them, and tells the coordinator whether an update may be half visible. A
- * compare-and-set leaves no trace in that log, so the replica also checks that the records have not
- * changed.
- *
- * @see "docs/internals/atomic-keys.md#reads"
+ * and after them, and tells the coordinator whether an update may be half visible.
  */
 public final class KeyReads {
   private static final int MAX_ATTEMPTS = 3;
-
-  /** Covers no selection, so the coordinator uses other replicas or reads under a ballot. */
-  private static final KeyView NO_VIEW =
-      new KeyView(
-          Optional.empty(), List.of(), List.of(), KeyView.End.GAVE_UP, /* skippedHash= */ 0);
 
   private KeyReads() {}
 
@@ -42,61 +32,57 @@ public final class KeyReads {
   public static StorageResponse answer(
       ReplicaRequest.ReadKey request, StorageReads database, long clockUnixMillis) {
     KeySelection selection = request.selection();
-    if (!database.isComplete(selection.single())) {
+    if (!database.isComplete(selection.key())) {
       return StorageResponse.of(Refusal.refilling());
     }
     RecordReader records = database.records();
     RecordKey stateKey = KeyLog.stateKey(selection.key());
-    long now = request.nowUnixSeconds();
     for (int attempt = 1; ; attempt++) {
       Optional<StoredRecord> state = records.read(stateKey);
-      Optional<KeyLog> log = KeyLog.of(selection.key(), state, now);
+      Optional<KeyLog> log =
+          KeyLog.of(selection.key(), KeyLog.encodedIn(state), request.viewUnixMillis() / 1_000);
       // If all of the log's writes are stored before the read, the read sees all of them.
       boolean wereAllStored =
-          log.filter(keyLog ->
-                  keyLog.affects(selection, selection.scans())
-                      && keyLog.heldBy(records::readHeader) == LogStatus.Holds.ALL)
+          log.filter(known ->
+                  known.affects(selection, selection.scans())
+                      && known.heldBy(records::readHeader) == LogStatus.Holds.ALL)
               .isPresent();
-      KeyViewReader reader =
+      Optional<KeyView> view =
           new KeyViewReader(
-              selection,
-              request.detail(),
-              now,
-              ReplicaTime.of(clockUnixMillis, now),
-              database.limits().maxCounted());
-      boolean hasOpenBallot =
-          Acceptor.statusOf(state.map(StoredRecord::header), LogStatus.Holds.ALL, now)
-              .hasOpenBallot();
-      if (hasOpenBallot
-          || (!wereAllStored && log.filter(keyLog -> !keyLog.writes().isEmpty()).isPresent())) {
-        reader.expectRenewals();
-      }
-      Optional<KeyView> view = reader.read(records, RequestLimits.MAX_RECORD_BYTES);
+                  selection,
+                  request.detail(),
+                  request.viewUnixMillis(),
+                  database.gcHorizonSeconds().getAsLong(),
+                  database.limits().maxCounted())
+              .read(records, RequestLimits.MAX_RECORD_BYTES);
       if (view.isEmpty()) {
         return StorageResponse.of(Refusal.Kind.KEY_TOO_LARGE.refusal());
       }
       LogStatus.Holds holds =
           wereAllStored ? LogStatus.Holds.ALL : holdsAfter(log, selection, view.get(), records);
       Optional<RecordHeader> stateAfterRead = records.readHeader(stateKey);
-      boolean isStable =
-          acceptedBallotOf(stateAfterRead)
-              .equals(acceptedBallotOf(state.map(StoredRecord::header)));
-      boolean wasOneState = reader.wasOneState(records);
-      if ((isStable && wasOneState) || attempt == MAX_ATTEMPTS) {
+      boolean isStable = stateAfterRead.equals(state.map(StoredRecord::header));
+      if (isStable || attempt == MAX_ATTEMPTS) {
+        // An expired log counts as none, because its writes are too old to be committed.
+        RecordVersion accepted =
+            stateAfterRead
+                .filter(header -> !isStable || header.isLiveAtMillis(request.viewUnixMillis()))
+                .map(RecordHeader::payloadVersion)
+                .orElse(RecordVersion.NONE);
         LogStatus status =
-            Acceptor.statusOf(stateAfterRead, isStable ? holds : LogStatus.Holds.SOME, now);
+            new LogStatus(
+                accepted,
+                isStable ? holds : LogStatus.Holds.SOME,
+                log.map(KeyLog::decidedAtMillis).orElse(0L));
         return ReplicaMessages.reply(
-            new ReplicaMetadata.OfKey(wasOneState ? view.get() : NO_VIEW, status, clockUnixMillis));
+            new ReplicaMetadata.OfKey(view.get(), status, clockUnixMillis));
       }
     }
   }
 
   /**
    * Checks the log's writes after the read. If all are missing then, all were missing during the
-   * read.
-   *
-   * <p>Writes that the read cannot see count as missing, so that the coordinator knows of their
-   * update. It may depend on a record that has expired since.
+   * read. Writes that the read cannot see count as missing.
    */
   private static LogStatus.Holds holdsAfter(
       Optional<KeyLog> log, KeySelection selection, KeyView view, RecordReader records) {
@@ -111,9 +97,5 @@ public final class KeyReads {
             || log.get().heldBy(records::readHeader) == LogStatus.Holds.NONE
         ? LogStatus.Holds.NONE
         : LogStatus.Holds.SOME;
-  }
-
-  private static RecordVersion acceptedBallotOf(Optional<RecordHeader> state) {
-    return state.map(RecordHeader::payloadVersion).orElse(RecordVersion.NONE);
   }
 }

@@ -1,20 +1,16 @@
 package network.wcn.domain.replication.paxos;
 
-import java.util.Collections;
-import java.util.HashSet;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
@@ -27,30 +23,27 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 
 /**
- * Collects the records that one atomic update writes, and gives them their versions. An instance is
+ * Collects the records that one atomic step writes, and gives them their versions. An instance is
  * used once.
  *
- * <p>The invariant is that a field is stored for at least as long as it is visible. So GC, repair
- * and backups can treat each record alone, and a header only ever hides fields.
+ * <p>It begins with what has expired: a named record gets a tombstone, and a map a header that
+ * hides its fields. So no renewal in flight, and no slower clock, can bring them back.
  *
- * @see "docs/internals/map-ttls.md"
+ * <p>A field is stored for at least as long as it is visible. So GC, repair and backups can treat
+ * each record alone, and a header only ever hides fields.
  */
 public final class KeyWrites {
   /**
    * How far a tombstone that cancels failed writes is backdated. Clients correct their clocks if
    * those are half a second off, so a later plain write wins.
    */
-  private static final long CANCELLING_LAG_MICROS = 1_000_000;
+  private static final long CANCELLING_LAG_MILLIS = 1_000;
 
   private final MapKey key;
+  private final KeyState state;
   private final KeyView view;
   private final List<RecordKey> named;
-  private final RecordVersion requested;
-  private final long nowUnixMillis;
-
-  /** The map before this update. If it has expired, this update makes that final. */
   private final MapState before;
-
   private final Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
   private MapState map;
 
@@ -60,43 +53,36 @@ public final class KeyWrites {
   private boolean writesHeader;
   private Expiration replacedTtl = Expiration.NEVER;
 
-  /**
-   * Begins an update that writes nothing.
-   *
-   * @param view the records of {@code selection}
-   * @param requested the time of the request
-   */
-  public KeyWrites(
-      KeySelection selection, KeyView view, RecordVersion requested, long nowUnixMillis) {
+  /** Begins the writes of a step on the records of {@code selection}. */
+  public KeyWrites(KeySelection selection, KeyState state) {
     this.key = selection.key();
-    this.view = view;
+    this.state = state;
+    this.view = state.view();
     this.named = selection.named();
-    this.requested = requested;
-    this.nowUnixMillis = nowUnixMillis;
-    this.before = MapState.of(view.header()).at(nowUnixMillis);
+    this.before = state.map();
     this.map = before;
     this.floor = before.header().clearedAt();
-  }
-
-  /**
-   * Stores the header in the current format.
-   *
-   * @param copiedTtl a TTL that only the fields have, as copies; not explicit if there is none
-   */
-  public void convert(Expiration copiedTtl, ScannedFields found) {
-    if (copiedTtl.isExplicit()) {
-      HeaderTtl ttl = new HeaderTtl(copiedTtl, above(found.highest()), /* hasCopies= */ true);
-      map = new MapState(withExpiration(copiedTtl), Optional.of(ttl), map.purge());
+    this.writesHeader = MapState.of(view.header()).hasExpired(state.nowMillis());
+    for (int i = 0; i < named.size(); i++) {
+      if (view.named()
+          .get(i)
+          .filter(record -> KeyView.isExpiredValue(record.header(), state.nowMillis()))
+          .isPresent()) {
+        edit(i, new KeyChange.Delete(/* cancelsFailedWrites= */ false));
+      }
     }
-    writesHeader = true;
   }
 
-  /** Changes the header for a map that has become empty, or whose fields are all edited. */
-  void editHeader(KeyChange.HeaderEdit edit) {
+  /** Replaces the map's type and TTL. */
+  public void setHeader(boolean isSet, Optional<HeaderTtl> ttl) {
+    replacedTtl = before.header().expiration();
     map =
         new MapState(
-            new MapHeader(edit.isSet(), edit.expiration(), map.header().clearedAt()),
-            Optional.empty(),
+            new MapHeader(
+                isSet,
+                ttl.map(HeaderTtl::expiration).orElse(Expiration.NEVER),
+                map.header().clearedAt()),
+            ttl,
             map.purge());
     writesHeader = true;
   }
@@ -107,248 +93,164 @@ public final class KeyWrites {
    * <p>A plain write may have arrived between the view and the scan. It must stay if it would have
    * changed what the update has read, so the view decides wherever it knows a field.
    */
-  void clear(KeyChange.HeaderEdit edit, ScannedFields found) {
-    floor = above(found.highest());
+  void clear(ScannedFields found) {
+    floor = found.highest().max(floor).next().max(state.earliest());
     boolean isWholeMapRead = view.end() == KeyView.End.END_OF_MAP;
-    boolean usesHeader = found.hasMoreNames() && !isWholeMapRead;
-    if (!usesHeader) {
-      List<Bytes> names =
-          isWholeMapRead ? view.leading().stream().map(MapEntry::field).toList() : found.names();
-      names.forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
-      // Index 0 is the single record.
-      for (int i = 1; i < named.size(); i++) {
-        Optional<StoredRecord> read = view.named().get(i);
-        writes.replace(
-            named.get(i), belowDelayedWrites(tombstoneFor(read), read, RecordVersion.NONE));
-      }
+    if (found.hasMoreFields() && !isWholeMapRead) {
+      map =
+          new MapState(
+              new MapHeader(/* isSet= */ false, Expiration.NEVER, floor),
+              Optional.empty(),
+              MapState.Purge.PENDING);
+      return;
     }
-    map =
-        new MapState(
-            new MapHeader(
-                edit.isSet(), edit.expiration(), usesHeader ? floor : map.header().clearedAt()),
-            edit.replacedExpiration().flatMap(unused -> ttlOf(edit.expiration(), floor)),
-            usesHeader ? MapState.Purge.PENDING : map.purge());
-    writesHeader = true;
-  }
-
-  /** Changes the map's TTL, or removes it, given all fields whose stored expirations do not fit. */
-  void expire(KeyChange.HeaderEdit edit, ScannedFields found) {
-    // The header of a set has to outlive the members that prepareExpire has extended.
-    Expiration ofHeader =
-        edit.isSet() && edit.expiration().isDefault()
-            ? withMargin(edit.expiration())
-            : edit.expiration();
-    map =
-        new MapState(
-            new MapHeader(edit.isSet(), ofHeader, map.header().clearedAt()),
-            ttlOf(edit.expiration(), above(found.highest())),
-            map.purge());
-    replacedTtl = edit.replacedExpiration().orElseThrow();
-    extend(found, unused -> edit.expiration().isExplicit() ? Expiration.NEVER : edit.expiration());
-    writesHeader = true;
+    Collection<Bytes> names =
+        isWholeMapRead
+            ? view.leading().stream().map(MapEntry::field).toList()
+            : found.fields().keySet();
+    names.forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
+    // Index 0 is the single record.
+    for (int i = 1; i < named.size(); i++) {
+      writes.replace(named.get(i), tombstoneAfter(headerAt(i)));
+    }
   }
 
   /**
-   * Extends some fields ahead of a TTL change that has too many for one update. If the map has a
-   * TTL, that still ends them.
+   * Replaces fields that the header hides by tombstones. They are dated now, so that GC waits for
+   * all replicas.
    */
-  void prepareExpire(KeyChange.HeaderEdit edit, ScannedFields found) {
-    Expiration current = edit.replacedExpiration().orElseThrow();
-    MapHeader old = map.header();
-    Expiration later = withMargin(edit.expiration());
-    if (current.isExplicit()) {
-      boolean hasCopies = map.ttl().map(HeaderTtl::hasCopies).orElse(true);
-      map =
-          new MapState(
-              withExpiration(current),
-              Optional.of(new HeaderTtl(current, above(floor), hasCopies)),
-              map.purge());
-    } else if (old.isSet() && old.expiration().compareTo(edit.expiration()) < 0) {
-      // The header of a set has to outlive its members, also those that a retry extends.
-      map = new MapState(withExpiration(withMargin(later)), map.ttl(), map.purge());
-    }
-    extend(
-        found,
-        stored -> {
-          if (!edit.expiration().isExplicit()) {
-            return later;
-          }
-          return current.isExplicit()
-              ? Expiration.NEVER
-              : Collections.max(List.of(stored, later.withDetail(stored.detail())));
-        });
-  }
-
-  private static Expiration withMargin(Expiration expiration) {
-    return Expiration.ofDefault(
-        Math.min(
-            expiration.unixSeconds() + FieldFilter.RETRY_MARGIN_SECONDS,
-            Expiration.NEVER.unixSeconds()));
-  }
-
-  private MapHeader withExpiration(Expiration expiration) {
-    MapHeader old = map.header();
-    return new MapHeader(old.isSet(), expiration, old.clearedAt());
-  }
-
-  /** Replaces fields that the header hides by tombstones. */
   void purge(ScannedFields found, boolean isLast) {
-    forEach(
-        found,
-        (field, stored) -> {
-          if (stored.stream()
-              .noneMatch(record ->
-                  record.header().payloadVersion().isAfter(before.header().clearedAt()))) {
-            writes.put(field, tombstoneFor(stored));
-          } else {
-            // A stale replica may have no room for the new value, and would report the old again.
-            writes.put(field, StoredRecord.tombstone(before.header().clearedAt()));
-          }
+    RecordVersion now = new RecordVersion(state.nowMillis() * 1_000).max(floor);
+    found
+        .fields()
+        .forEach((name, stored) -> {
+          RecordVersion version = stored.version().max(now).next();
+          RecordHeader hidden =
+              new RecordHeader(
+                  PayloadKind.VALUE,
+                  floor,
+                  StoredRecord.tombstone(version).header().expiration(),
+                  version);
+          writes.put(key.field(name), StoredRecord.of(hidden.withoutPayload()));
         });
     if (isLast) {
       map = new MapState(map.header(), map.ttl(), MapState.Purge.DONE);
     }
   }
 
-  private void extend(ScannedFields found, UnaryOperator<Expiration> extended) {
-    forEach(
-        found,
-        (field, stored) -> {
-          Optional<Expiration> live =
-              stored
-                  .map(StoredRecord::header)
-                  .filter(header -> header.kind() == PayloadKind.VALUE)
-                  .map(RecordHeader::expiration)
-                  .filter(expiration -> expiration.unixMillis() > nowUnixMillis);
-          if (live.isEmpty()) {
-            // A stale replica has a copy that would look live once the header has changed.
-            writes.put(field, tombstoneFor(stored));
-          } else if (found.filter().followsMap(live.get())) {
-            put(
-                field,
-                StoredRecord.bareExpiration(
-                    extended.apply(live.get()), versionAfter(stored, before.header().clearedAt())));
-          } else {
-            // Repeat the field's own TTL, or a stale replica would report the field again.
-            writes.put(
-                field,
-                StoredRecord.bareExpiration(live.get(), stored.orElseThrow().header().version()));
-          }
-        });
-  }
-
-  private StoredRecord tombstoneFor(Optional<StoredRecord> stored) {
-    return StoredRecord.tombstone(versionAfter(stored, RecordVersion.NONE));
-  }
-
-  private void forEach(ScannedFields found, BiConsumer<RecordKey, Optional<StoredRecord>> action) {
-    Set<Bytes> names = new HashSet<>(found.names());
-    for (int i = 0; i < named.size(); i++) {
-      if (named.get(i) instanceof RecordKey.Field field && names.contains(field.field())) {
-        action.accept(field, before.header().appliedTo(view.named().get(i)));
-      }
-    }
-  }
-
-  private static Optional<HeaderTtl> ttlOf(Expiration expiration, RecordVersion covers) {
-    return Optional.of(new HeaderTtl(expiration, covers, /* hasCopies= */ false))
-        .filter(unused -> expiration.isExplicit());
+  /** Stores a field without an expiration, so that only the map's TTL ends it. */
+  public void followMap(Bytes name, RecordHeader stored) {
+    putField(
+        key.field(name),
+        StoredRecord.renewal(stored.payloadVersion(), Expiration.NEVER, stored.version().next()));
   }
 
   /**
-   * Deletes a single record that has just expired, which a slower clock would show beside the new
-   * fields.
+   * Applies an edit to the record with this index in the selection, and returns the version that
+   * clients see.
    */
-  void deleteJustExpiredSingle() {
-    boolean hasJustExpired =
-        view.named()
-            .getFirst()
-            .map(single -> nowUnixMillis - single.header().expiration().unixMillis())
-            .filter(millis -> millis >= 0 && millis < KeyView.JUST_EXPIRED_SECONDS * 1_000)
-            .isPresent();
-    if (hasJustExpired) {
-      edit(0, new KeyChange.Delete(/* cancelsFailedWrites= */ false));
-    }
-  }
-
-  /** Applies an edit to the record with this index in the selection. */
-  public void edit(int index, KeyChange.Edit edit) {
+  @CanIgnoreReturnValue
+  public RecordVersion edit(int index, KeyChange.Edit edit) {
     RecordKey record = named.get(index);
-    Optional<StoredRecord> current = view.named().get(index);
-    RecordVersion recordFloor = record instanceof RecordKey.Field ? floor : RecordVersion.NONE;
-    RecordVersion next = versionAfter(current, recordFloor);
-    put(
-        record,
+    Optional<RecordHeader> current = headerAt(index);
+    RecordVersion value =
+        valueVersionAfter(current, record instanceof RecordKey.Field ? floor : RecordVersion.NONE);
+    // A plain write may have replaced a higher version, and fencing tokens must not fall.
+    RecordVersion version = versionAfter(current, value).max(state.log().latest().next());
+    StoredRecord write =
         switch (edit) {
+          case KeyChange.Put(Bytes bytes, Expiration expiration) ->
+              new StoredRecord(
+                  new RecordHeader(PayloadKind.VALUE, value, toStore(record, expiration), version),
+                  bytes);
           case KeyChange.Expire(Expiration expiration) ->
-              StoredRecord.bareExpiration(toStore(record, expiration), next);
+              StoredRecord.renewal(
+                  current.map(RecordHeader::payloadVersion).orElse(RecordVersion.NONE),
+                  toStore(record, expiration),
+                  version);
           case KeyChange.Delete(boolean cancelsFailedWrites) when cancelsFailedWrites ->
               StoredRecord.tombstone(
-                  new RecordVersion(
-                      Math.max(next.micros(), requested.micros() - CANCELLING_LAG_MICROS)));
-          case KeyChange.Delete unused ->
-              belowDelayedWrites(StoredRecord.tombstone(next), current, recordFloor);
-          case KeyChange.Put(Bytes value, Expiration expiration) ->
-              belowDelayedWrites(
-                  StoredRecord.value(value, toStore(record, expiration), next),
-                  current,
-                  recordFloor);
-        });
-  }
-
-  private Expiration toStore(RecordKey record, Expiration wanted) {
-    boolean followsMap =
-        record instanceof RecordKey.Field
-            && map.ttl().filter(ttl -> ttl.isInherited(wanted)).isPresent();
-    return followsMap ? Expiration.NEVER : wanted;
-  }
-
-  private void put(RecordKey record, StoredRecord write) {
-    writes.put(record, write);
-    if (record instanceof RecordKey.Field
-        && write.header().kind() != PayloadKind.TOMBSTONE
-        && map.ttl().isPresent()) {
-      map =
-          new MapState(
-              map.header(), Optional.of(map.ttl().get().after(write.header())), map.purge());
+                  versionAfter(current, value)
+                      .max(new RecordVersion((state.nowMillis() - CANCELLING_LAG_MILLIS) * 1_000)));
+          case KeyChange.Delete unused -> tombstone(value, versionAfter(current, value));
+        };
+    if (record instanceof RecordKey.Field) {
+      putField(record, write);
+    } else {
+      writes.put(record, write);
     }
+    return write.header().version();
   }
 
-  /** Returns all writes, with the header first if it has changed. */
-  public Map<RecordKey, StoredRecord> toRecords() {
-    if (!writesHeader && map.equals(MapState.of(view.header()))) {
-      return writes;
-    }
-    Map<RecordKey, StoredRecord> all = new LinkedHashMap<>();
-    all.put(
-        MapHeader.keyOf(key),
-        map.toRecordReplacing(replacedTtl, versionAfter(view.header(), map.versionFloor())));
-    all.putAll(writes);
-    return all;
+  private Optional<RecordHeader> headerAt(int index) {
+    return view.named().get(index).map(StoredRecord::header);
   }
 
   /**
-   * Lowers the payload version as a compare-and-set does, so that the write does not hide a delayed
-   * plain write that a TTL change has overtaken.
+   * A field's default TTL is kept in the header, which also has to outlast the fields' own TTLs.
    */
-  private StoredRecord belowDelayedWrites(
-      StoredRecord write, Optional<StoredRecord> current, RecordVersion recordFloor) {
+  private Expiration toStore(RecordKey record, Expiration wanted) {
+    if (!(record instanceof RecordKey.Field) || map.ttl().isEmpty()) {
+      return wanted;
+    }
+    HeaderTtl ttl = map.ttl().get();
+    if (ttl.expiration().isDefault() && wanted.compareTo(ttl.expiration()) > 0) {
+      setHeader(map.header().isSet(), HeaderTtl.ofDefault(wanted, ttl.covers()));
+    }
+    return wanted.isDefault() ? Expiration.NEVER : wanted;
+  }
+
+  private void putField(RecordKey record, StoredRecord write) {
+    writes.put(record, write);
+    if (write.header().kind() != PayloadKind.TOMBSTONE) {
+      map =
+          new MapState(
+              map.header(),
+              map.ttl().map(ttl -> ttl.covering(write.header().payloadVersion())),
+              map.purge());
+    }
+  }
+
+  /**
+   * Only just above the old value's, so that a plain write that this step has not seen still wins.
+   */
+  private RecordVersion valueVersionAfter(
+      Optional<RecordHeader> current, RecordVersion hiddenUpTo) {
     return current
-        .map(StoredRecord::header)
-        .filter(old ->
-            old.payloadVersion().isAfter(recordFloor)
-                && DecisionLog.hasRecentTtlChange(old, nowUnixMillis / 1_000))
-        .map(old -> DecisionLog.directlyAfterValueOf(old, write, requested))
-        .orElse(write);
+        .map(RecordHeader::valueVersion)
+        .orElse(RecordVersion.NONE)
+        .max(hiddenUpTo)
+        .next()
+        .max(state.earliest());
   }
 
-  private RecordVersion above(RecordVersion version) {
-    return DecisionLog.nextVersion(
-        Math.max(version.micros(), before.versionFloor().micros()), requested);
+  private static RecordVersion versionAfter(Optional<RecordHeader> current, RecordVersion value) {
+    return current.map(header -> header.version().next()).orElse(value).max(value);
   }
 
-  private RecordVersion versionAfter(Optional<StoredRecord> current, RecordVersion recordFloor) {
-    long currentMicros = current.map(record -> record.header().version().micros()).orElse(0L);
-    return DecisionLog.nextVersion(Math.max(currentMicros, recordFloor.micros()), requested);
+  private StoredRecord tombstoneAfter(Optional<RecordHeader> current) {
+    RecordVersion value = valueVersionAfter(current, RecordVersion.NONE);
+    return tombstone(value, versionAfter(current, value));
+  }
+
+  private static StoredRecord tombstone(RecordVersion value, RecordVersion version) {
+    StoredRecord plain = StoredRecord.tombstone(version);
+    return value.equals(version)
+        ? plain
+        : StoredRecord.of(
+            new RecordHeader(PayloadKind.VALUE, value, plain.header().expiration(), version)
+                .withoutPayload());
+  }
+
+  /** Returns the log with these writes, and with the header first if it has changed. */
+  public KeyLog toLog() {
+    if (!writesHeader && map.equals(before)) {
+      return state.log().withWrites(writes, state.nowMillis());
+    }
+    Map<RecordKey, StoredRecord> all = new LinkedHashMap<>();
+    RecordVersion version = versionAfter(view.header().map(StoredRecord::header), state.earliest());
+    all.put(MapHeader.keyOf(key), map.toRecordReplacing(replacedTtl, version));
+    all.putAll(writes);
+    return state.log().withWrites(all, state.nowMillis());
   }
 }

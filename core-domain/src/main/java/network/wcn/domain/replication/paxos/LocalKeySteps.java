@@ -1,54 +1,67 @@
 package network.wcn.domain.replication.paxos;
 
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.record.FieldFilter;
-import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.admission.RequestLimits;
-import network.wcn.domain.replication.reads.FieldSummaries;
+import network.wcn.domain.replication.reads.FieldScanner;
 import network.wcn.domain.replication.reads.PageLimits;
 
-/** Decides a {@link KeyStep} on a store that has no other replica and no concurrent requests. */
-public record LocalKeySteps(RecordReader records, long viewUnixMillis, int maxScannedFields) {
+/**
+ * Decides a {@link KeyStep} on a store that has no other replica and no concurrent requests.
+ *
+ * @param maxScannedFields how many fields a step may have to skip or scan
+ */
+public record LocalKeySteps(
+    RecordReader records, long nowUnixMillis, int maxScannedFields, boolean isNative) {
   /** Returns the step's proposal, or empty if that needs too many or too large records. */
-  public Optional<KeyStep.Proposal> decide(
-      KeySelection selection, Predicate<RecordKey> isSettled, Function<KeyView, KeyStep> stepOn) {
-    Optional<KeyStep> first = view(selection, isSettled).map(stepOn);
-    Optional<FieldFilter> filter = first.flatMap(KeyStep::filter);
+  public Optional<KeyStep.Proposal> decide(KeyStep step, KeyLog log) {
+    KeySelection selection = step.selection();
+    KeyTime time = KeyTime.of(nowUnixMillis, nowUnixMillis, log.decidedAtMillis());
+    Optional<KeyView> view =
+        view(step, step.viewUnixMillis(nowUnixMillis))
+            .flatMap(first ->
+                first.servesAt(time.nowMillis())
+                    ? Optional.of(first)
+                    : view(step, time.nowMillis()));
+    if (view.isEmpty()) {
+      return Optional.empty();
+    }
+    KeyState state =
+        KeyState.of(
+            log,
+            view.get(),
+            time,
+            RecordLogs.horizonOf(selection, step.detail(), records),
+            isNative);
+    Optional<FieldFilter> filter = step.filter(state);
     if (filter.isEmpty()) {
-      return first.map(step -> step.decide(Optional.empty()));
+      return Optional.of(step.decide(state, Optional.empty()));
     }
     ReplicaMetadata.OfFields answer =
-        FieldScans.answer(
+        FieldScanner.scan(
             new ReplicaRequest.ScanFields(selection.key(), filter.get(), Optional.empty()),
             records,
             new PageLimits(
-                KeySelection.MAX_MAP_FIELDS, RequestLimits.MAX_RECORD_BYTES, maxScannedFields),
-            new FieldSummaries());
-    ScannedFields found = ScannedFields.none(filter.get()).and(answer).fitting(selection);
-    if (found.isStuck() || (found.needsRest() && answer.resumeAfter().isPresent())) {
-      return Optional.empty();
-    }
-    KeySelection wider = found.addedTo(selection);
-    return (wider.equals(selection) ? first : view(wider, isSettled).map(stepOn))
-        .map(step -> step.decide(Optional.of(found)));
+                KeySelection.MAX_MAP_FIELDS, RequestLimits.MAX_RECORD_BYTES, maxScannedFields));
+    ScannedFields found = ScannedFields.none(filter.get()).and(answer);
+    return found.needsRest() && answer.resumeAfter().isPresent()
+        ? Optional.empty()
+        : Optional.of(step.decide(state, Optional.of(found)));
   }
 
-  private Optional<KeyView> view(KeySelection selection, Predicate<RecordKey> isSettled) {
+  private Optional<KeyView> view(KeyStep step, long viewUnixMillis) {
     return new KeyViewReader(
-            selection,
-            RequestTrailer.Detail.HEADERS,
-            viewUnixMillis / 1_000,
+            step.selection(),
+            step.detail(),
             viewUnixMillis,
+            /* gcHorizonSeconds= */ 0,
             maxScannedFields)
         .read(records, RequestLimits.MAX_RECORD_BYTES)
-        .filter(view -> view.covers(selection) && selection.named().stream().allMatch(isSettled));
+        .filter(view -> view.covers(step.selection()));
   }
 }

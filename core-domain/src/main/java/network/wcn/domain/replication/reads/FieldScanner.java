@@ -6,98 +6,81 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
 
 /**
- * Finds the fields of one replica's map that a {@link FieldFilter} selects. It reads no values, and
- * skips the segments that {@link FieldSummaries} rules out. An instance is used once.
+ * Finds the fields of one replica's map that a {@link FieldFilter} selects, and the highest version
+ * of all. It reads no values. An instance is used once.
  */
 public final class FieldScanner implements FieldVisitor {
   /** The limit for the names in one answer; the first name may be larger. */
   private static final int MAX_NAME_BYTES = 256 << 10;
 
   private final FieldFilter filter;
-  private final FieldSummaries summaries;
-  private final int maxNames;
-  private final List<Bytes> names = new ArrayList<>();
+  private final MapState map;
+  private final int maxFields;
+  private final List<StoredField> fields = new ArrayList<>();
+  private RecordVersion highest = RecordVersion.NONE;
+  private Expiration latest = new Expiration(0);
   private long nameBytes;
-  private boolean hasMoreNames;
-  private int fieldsLeft;
-  private Optional<Bytes> cursor = Optional.empty();
-  private FieldFilter.Summary segment = FieldFilter.Summary.EMPTY;
-  private int segmentSize;
+  private boolean hasMoreFields;
+  private int rowsLeft;
+  private Optional<Bytes> resumeAfter = Optional.empty();
 
-  private boolean isSegmentComplete;
-
-  public FieldScanner(FieldFilter filter, PageLimits limits, FieldSummaries summaries) {
+  private FieldScanner(FieldFilter filter, MapState map, PageLimits limits) {
     this.filter = filter;
-    this.summaries = summaries;
-    this.maxNames = Math.min(limits.maxEntries(), KeySelection.MAX_MAP_FIELDS);
-    this.fieldsLeft = limits.maxCounted();
+    this.map = map;
+    this.maxFields = Math.min(limits.maxEntries(), KeySelection.MAX_MAP_FIELDS);
+    this.rowsLeft = limits.maxCounted();
   }
 
-  /** Scans until the map ends, the answer is full, or the limit of fields has been read. */
-  public ReplicaMetadata.OfFields scan(RecordReader records, MapKey map, Optional<Bytes> after) {
-    FieldFilter.Summary scanned = FieldFilter.Summary.EMPTY;
-    cursor = after;
-    try (FieldSummaries.Scan cache = summaries.open(map, filter)) {
-      do {
-        scanned = scanned.and(nextSegment(records, map, cache));
-      } while (cursor.isPresent() && fieldsLeft > 0 && !isFull());
-    }
+  /** Scans until the map ends, enough fields are found, or the limit of rows has been read. */
+  public static ReplicaMetadata.OfFields scan(
+      ReplicaRequest.ScanFields request, RecordReader records, PageLimits limits) {
+    FieldScanner scanner =
+        new FieldScanner(request.filter(), MapState.read(records, request.map()), limits);
+    records.visitMap(request.map(), request.after(), scanner);
     return new ReplicaMetadata.OfFields(
-        new RecordVersion(scanned.highestMicros()),
-        names,
-        hasMoreNames,
-        isFull() ? Optional.of(names.getLast()) : cursor);
-  }
-
-  private boolean isFull() {
-    return hasMoreNames && !filter.selectsAll();
-  }
-
-  /** Moves the cursor past one segment, or empties it at the end of the map. */
-  private FieldFilter.Summary nextSegment(
-      RecordReader records, MapKey map, FieldSummaries.Scan cache) {
-    Optional<Bytes> start = cursor;
-    Optional<FieldSummaries.Segment> cached = cache.segmentAfter(start);
-
-    if (cached.isPresent() && (hasMoreNames || !filter.selectsAnyOf(cached.get().summary()))) {
-      cursor = cached.map(FieldSummaries.Segment::last);
-      return cached.get().summary();
-    }
-    segment = FieldFilter.Summary.EMPTY;
-    segmentSize = 0;
-    isSegmentComplete = false;
-    records.visitMap(map, start, this);
-    if (isSegmentComplete) {
-      cache.add(start, new FieldSummaries.Segment(cursor.orElseThrow(), segment));
-    } else {
-      cursor = Optional.empty();
-    }
-    return segment;
+        scanner.highest,
+        scanner.latest,
+        scanner.fields,
+        scanner.hasMoreFields,
+        scanner.resumeAfter);
   }
 
   @Override
   public boolean visit(Bytes field, RecordHeader header, int size, Supplier<Bytes> payload) {
-    FieldFilter.Summary summary = filter.summaryOf(header);
-    if (filter.selectsAnyOf(summary)) {
-      hasMoreNames = names.size() == maxNames || nameBytes >= MAX_NAME_BYTES;
-      if (!hasMoreNames) {
-        names.add(field);
+    if (filter.selects(header, map)) {
+      hasMoreFields = fields.size() == maxFields || nameBytes >= MAX_NAME_BYTES;
+      if (!hasMoreFields) {
+        fields.add(new StoredField(field, header));
         nameBytes += field.size();
+      } else if (!filter.needsWholeMap()) {
+        resumeAfter = Optional.of(fields.getLast().name());
+        return false;
       }
     }
-    segment = segment.and(summary);
-    cursor = Optional.of(field);
-    fieldsLeft--;
-    isSegmentComplete = ++segmentSize == summaries.segmentFields();
-    return !isSegmentComplete;
+    highest = highest.max(header.version());
+    boolean followsMap =
+        !header.expiration().isExplicit()
+            && map.ttl().filter(ttl -> ttl.appliesTo(header)).isPresent();
+    if (header.kind() == PayloadKind.VALUE
+        && !map.header().hides(header)
+        && !followsMap
+        && header.expiration().isAfter(latest)) {
+      latest = header.expiration();
+    }
+    resumeAfter = --rowsLeft == 0 ? Optional.of(field) : Optional.empty();
+    return resumeAfter.isEmpty();
   }
 }

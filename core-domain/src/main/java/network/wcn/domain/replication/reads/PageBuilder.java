@@ -1,133 +1,112 @@
 package network.wcn.domain.replication.reads;
 
+import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
-import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredField;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
-import network.wcn.domain.replication.RequestTrailer.Scope;
-import network.wcn.domain.replication.StorageResponse;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Builds a database's answer to a request for the next fields of a map.
+ * Builds a database's answer to a request for the next fields of a map, or for their number.
  *
- * <p>A page ends before the first live field that does not fit. After many deleted or expired
- * fields it ends earlier; then {@code hasNext} is true, and the coordinator looks further. Replicas
- * that hold the same records end a page at the same field.
+ * <p>A page ends before the first live field that does not fit, so replicas with the same live
+ * fields end it at the same one. It ends earlier only if it lists many dead fields.
  */
-final class PageBuilder implements FieldVisitor {
-  private final int maxLiveCount;
+final class PageBuilder {
+  private final RequestTrailer.Page wanted;
+  private final long maxCount;
   private final PageLimits limits;
-  private final long nowUnixSeconds;
-  private final long gcHorizonSeconds;
-  private final @Nullable Detail detail;
-  private final Scope scope;
-
+  private final FieldWalk walk;
   private final List<MapEntry> entries = new ArrayList<>();
-  private final List<ReplicaMetadata.FieldHeader> headers = new ArrayList<>();
-  private final RecordHasher digest = new RecordHasher();
+  private final List<StoredField> listedDead = new ArrayList<>(0);
+  private long count;
   private long bytes;
-  private int liveCount;
-  private int deadCount;
-  private @Nullable Bytes lastField;
-  private boolean isTruncated;
-  private boolean endsAtDeadField;
+  private long hash;
+  private Optional<Bytes> last = Optional.empty();
 
-  /**
-   * Begins a page.
-   *
-   * @param maxLiveCount the maximum number of live entries
-   * @param gcHorizonSeconds the GC horizon: deleted and expired fields are included if they had to
-   *     be retained at that time
-   * @param requested the metadata that the coordinator has requested; empty for a plain request
-   */
+  /** Begins a page of at most {@code maxCount} live fields. */
   PageBuilder(
-      int maxLiveCount,
+      RequestTrailer.Page wanted,
+      long maxCount,
       PageLimits limits,
-      long nowUnixSeconds,
-      long gcHorizonSeconds,
-      Optional<RequestTrailer.Read> requested) {
-    this.maxLiveCount = maxLiveCount;
+      Optional<StoredRecord> header,
+      long unixMillis,
+      long gcHorizonSeconds) {
+    this.wanted = wanted;
+    this.maxCount = maxCount;
     this.limits = limits;
-    this.nowUnixSeconds = nowUnixSeconds;
-    this.gcHorizonSeconds = gcHorizonSeconds;
-    this.detail = requested.map(RequestTrailer.Read::detail).orElse(null);
-    this.scope = requested.map(RequestTrailer.Read::scope).orElse(Scope.ALL);
+    this.walk = new FieldWalk(header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead);
   }
 
-  @Override
-  public boolean visit(
-      Bytes field, RecordHeader header, int payloadSizeBytes, Supplier<Bytes> payload) {
-    boolean alive = header.isLive(nowUnixSeconds);
-    if (!alive && (detail == null || !header.isRemembered(gcHorizonSeconds))) {
-      return true;
-    }
-    long size = (long) field.size() + (alive || scope.showsExpiredValues() ? payloadSizeBytes : 0);
-    boolean exceedsMaxBytes = liveCount + deadCount > 0 && bytes + size > limits.maxBytes();
-    if (exceedsMaxBytes
-        || (alive && liveCount == maxLiveCount)
-        || (!alive && deadCount == limits.maxEntries())) {
-      isTruncated = true;
-      endsAtDeadField = !alive && scope == Scope.LIVE;
+  FieldWalk walk() {
+    return walk;
+  }
+
+  private boolean addLive(
+      Bytes field, RecordHeader header, int valueBytes, Supplier<Bytes> payload) {
+    boolean usesValue = !wanted.isCount() && wanted.detail() != Detail.HEADERS;
+    if (count == maxCount || !(wanted.isCount() || reserve(field, usesValue ? valueBytes : 0))) {
       return false;
     }
-    bytes += size;
-    lastField = field;
-    if (alive) {
-      liveCount++;
-    } else {
-      deadCount++;
+    count++;
+    last = Optional.of(field);
+    Bytes value = usesValue ? payload.get() : Bytes.empty();
+    // Two writes may carry one version.
+    hash +=
+        Hashing.xxh3_64()
+            .hashLongLongToLong(
+                DeadFields.hashOf(field, header),
+                Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
+    if (wanted.detail() != Detail.DIGEST) {
+      Expiration expiration =
+          wanted.viewUnixMillis().isPresent()
+              ? walk.map().atomicExpirationOf(header)
+              : walk.map().plainExpirationOf(header);
+      entries.add(new MapEntry(field, new LiveRecord(value, expiration, header.version())));
     }
-    addField(field, header, alive, payload);
     return true;
   }
 
-  private void addField(Bytes field, RecordHeader header, boolean alive, Supplier<Bytes> payload) {
-    boolean includesValues = detail == null || detail == Detail.FULL;
-    if (alive && includesValues) {
-      entries.add(
-          new MapEntry(
-              field, new LiveRecord(payload.get(), header.expiration(), header.version())));
+  private boolean addDead(StoredField field) {
+    if (!wanted.listsDead()) {
+      return true;
     }
-    if (detail == Detail.DIGEST) {
-      digest.add(field, header, alive ? payload.get() : Bytes.empty(), nowUnixSeconds);
-    } else if (detail != null) {
-      boolean includesExpiredValue =
-          includesValues
-              && !alive
-              && scope.showsExpiredValues()
-              && header.kind() == PayloadKind.VALUE;
-      headers.add(
-          new ReplicaMetadata.FieldHeader(
-              field, header, includesExpiredValue ? Optional.of(payload.get()) : Optional.empty()));
+    if (listedDead.size() == limits.maxEntries() || !reserve(field.name(), 0)) {
+      return false;
     }
+    last = Optional.of(field.name());
+    listedDead.add(field);
+    return true;
+  }
+
+  /** Returns whether a field fits. The first one always does. */
+  private boolean reserve(Bytes field, int valueBytes) {
+    bytes += (long) field.size() + valueBytes;
+    return last.isEmpty() || bytes <= limits.maxBytes();
   }
 
   MapPage page() {
-    return new MapPage(entries, isTruncated);
+    return new MapPage(entries, walk.isStopped());
   }
 
-  StorageResponse.Succeeded build() {
-    Answer answer = new Answer.Page(page());
-    if (detail == null) {
-      return new StorageResponse.Succeeded(answer, Optional.empty());
-    }
-    Optional<Bytes> until = isTruncated ? Optional.ofNullable(lastField) : Optional.empty();
-    ReplicaMetadata metadata =
-        detail == Detail.DIGEST
-            ? new ReplicaMetadata.OfDigest(liveCount, digest.value(), until, endsAtDeadField)
-            : new ReplicaMetadata.OfPage(headers, endsAtDeadField);
-    return new StorageResponse.Succeeded(answer, Optional.of(metadata));
+  ReplicaMetadata.OfPage digest() {
+    return new ReplicaMetadata.OfPage(
+        count,
+        hash + walk.headerHash(),
+        walk.isStopped() ? last : Optional.empty(),
+        walk.dead(),
+        listedDead);
   }
 }

@@ -6,9 +6,10 @@ import network.wcn.domain.operation.Operation;
  * How much of a map a database reads for one call, so that the call is short and its answer fits
  * into one frame.
  *
- * @param maxEntries the limit on live fields in a page, and separately on deleted or expired ones
+ * @param maxEntries the limit on live fields in a page, and separately on the dead ones that it
+ *     lists
  * @param maxBytes the limit on a page's fields and values together; its first field may be larger
- * @param maxCounted the limit on fields, live or not, in one segment of a count
+ * @param maxCounted the limit on fields in one segment of a count or a scan
  * @param maxWholeEntries the limit on live fields in {@link WholePages}; 0 for no such pages
  */
 public record PageLimits(int maxEntries, int maxBytes, int maxCounted, int maxWholeEntries) {

@@ -198,7 +198,8 @@ public record Audit(
     forwarder.ifPresent(suspects::add);
     boolean mayHideLaterWrite =
         response.metadata().isEmpty()
-            || ageSeconds(nowUnixSeconds) >= Retention.OLD_VALUE_AGE_SECONDS;
+            || ageSeconds(nowUnixSeconds)
+                >= Retention.TOMBSTONE_TTL_SECONDS - Retention.LEEWAY_SECONDS;
     if (!isSigned() && !isSecret() && mayHideLaterWrite) {
       suspects.addAll(otherOperators);
     }

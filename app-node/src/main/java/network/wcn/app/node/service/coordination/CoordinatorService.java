@@ -43,7 +43,6 @@ import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.rpc.RpcService;
-import network.wcn.port.thread.RepairPermits;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;

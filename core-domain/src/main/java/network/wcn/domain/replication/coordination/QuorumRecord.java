@@ -1,0 +1,43 @@
+package network.wcn.domain.replication.coordination;
+
+import java.util.Optional;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
+
+/**
+ * A record as a quorum holds it.
+ *
+ * @param record even if it is deleted or expired. A value may lack its payload, unless it is live
+ *     and the read has asked for it
+ * @param mapHeader for a field, the header of its map
+ * @param nowUnixMillis the time that a majority's clocks have passed
+ */
+public record QuorumRecord(
+    Optional<StoredRecord> record, Optional<StoredRecord> mapHeader, long nowUnixMillis) {
+  /** Returns what a client sees. */
+  Optional<LiveRecord> live() {
+    return record.flatMap(stored -> LiveRecord.of(stored, MapState.of(mapHeader), nowUnixMillis));
+  }
+
+  /** Returns whether the record is live only because too few clocks are known. */
+  boolean isInDoubt(ReplicaClocks clocks) {
+    return record
+        .map(StoredRecord::header)
+        .filter(header -> header.kind() == PayloadKind.VALUE)
+        .filter(header -> clocks.areInDoubtOf(MapState.of(mapHeader).endOf(header)))
+        .isPresent();
+  }
+
+  StorageResponse responseTo(Operation.RecordRead read) {
+    return StorageResponse.of(
+        read instanceof Operation.Get
+            ? new Answer.Found(live())
+            : new Answer.Expires(live().map(LiveRecord::expiration)));
+  }
+}

@@ -1,0 +1,41 @@
+package network.wcn.domain.replication.paxos;
+
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.KeyView;
+
+/**
+ * What a proposer knows of a key once a quorum has promised.
+ *
+ * @param log the latest log, whose writes a quorum has stored
+ * @param view the records that the step selects
+ * @param earliest the lowest version for a new value
+ * @param horizon as in {@link ReplicaMetadata.Promise}
+ */
+public record KeyState(
+    KeyLog log, KeyView view, KeyTime time, RecordVersion earliest, RecordVersion horizon) {
+  /** Versions are backdated, so that a plain write wins if it races with an atomic one. */
+  private static final long LAG_MILLIS = 300_000;
+
+  /**
+   * In compatible mode, a minority may hold a deleted value whose tombstone is gone. A write has to
+   * outrank it.
+   */
+  private static final long COMPATIBLE_LAG_MILLIS = 2_000;
+
+  public static KeyState of(
+      KeyLog log, KeyView view, KeyTime time, RecordVersion horizon, boolean isNative) {
+    long earliestMillis = time.nowMillis() - (isNative ? LAG_MILLIS : COMPATIBLE_LAG_MILLIS);
+    return new KeyState(
+        log, view, time, new RecordVersion(Math.max(1, earliestMillis * 1_000)), horizon);
+  }
+
+  public long nowMillis() {
+    return time.nowMillis();
+  }
+
+  /** Returns the map's state. If its TTL has passed, the step makes that final. */
+  public MapState map() {
+    return view.mapAt(nowMillis());
+  }
+}

@@ -1,0 +1,65 @@
+package network.wcn.domain.replication.paxos;
+
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.StorageResponse;
+
+/**
+ * The time at which an atomic step runs.
+ *
+ * @param nowMillis what has expired by this time is gone. A majority's clocks have passed it
+ * @param reachedMillis the latest time that a majority's clocks may have passed. New TTLs count
+ *     from it, so that a slow clock does not shorten them
+ */
+public record KeyTime(long nowMillis, long reachedMillis) {
+  /** How far correct clocks may differ. */
+  static final long SKEW_MILLIS = 1_000;
+
+  private static final long MAX_GAP_MILLIS = 60_000;
+
+  /** The refusal if the clocks that have answered are too far apart to tell the time. */
+  public static final Refusal UNKNOWN =
+      Refusal.network(
+          "the replicas' clocks differ by over a minute, and too few have answered to tell which is right");
+
+  /**
+   * Returns the time, which is not before that of the key's previous step. That time is ignored
+   * once the clocks have been set back, because nothing would expire until they reach it again.
+   */
+  public static KeyTime of(long passedMillis, long reachedMillis, long decidedAtMillis) {
+    long now =
+        decidedAtMillis <= reachedMillis + SKEW_MILLIS
+            ? Math.max(passedMillis, decidedAtMillis)
+            : passedMillis;
+    return new KeyTime(now, Math.max(now, reachedMillis));
+  }
+
+  public boolean isKnown() {
+    return reachedMillis - nowMillis <= MAX_GAP_MILLIS;
+  }
+
+  /** Returns what a client reads. */
+  public StorageResponse snapshotOf(KeyView view) {
+    return StorageResponse.of(
+        new Answer.Snapshot(view.snapshotAt(view.unchangedUntil(nowMillis, reachedMillis))));
+  }
+
+  /**
+   * Returns whether {@code view} shows an expiry that no step has recorded. An older one needs no
+   * record, because every update that saw it live has lapsed.
+   */
+  public boolean needsDecision(KeyView view, long decidedAtMillis) {
+    return view.hasExpiredRecordAt(nowMillis)
+        || view.lastExpiredAt(nowMillis)
+            > Math.max(decidedAtMillis, nowMillis - KeyLog.LIFETIME_SECONDS * 1_000);
+  }
+
+  /**
+   * Returns whether a view for {@code viewUnixMillis} is recent enough to fill a read's leading
+   * fields.
+   */
+  public boolean isNear(long viewUnixMillis) {
+    return nowMillis - viewUnixMillis <= 2 * SKEW_MILLIS;
+  }
+}
