@@ -8,17 +8,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.MapHeaderReader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordHeader;
@@ -26,22 +23,15 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.KeyView;
-import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.listing.KeyScan;
-import network.wcn.domain.replication.paxos.Acceptor;
-import network.wcn.domain.replication.paxos.DecisionLog;
-import network.wcn.domain.replication.paxos.KeyDecision;
 import network.wcn.domain.replication.paxos.KeyLog;
-import network.wcn.domain.replication.paxos.KeyReads;
+import network.wcn.domain.replication.paxos.KeyRead;
 import network.wcn.domain.replication.paxos.KeyStep;
+import network.wcn.domain.replication.paxos.KeyUpdate;
 import network.wcn.domain.replication.paxos.LocalKeySteps;
-import network.wcn.domain.replication.paxos.MapPurge;
-import network.wcn.domain.replication.reads.ExactExpiry;
+import network.wcn.domain.replication.paxos.RecordUpdate;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.domain.upgrade.MapConversion;
@@ -56,39 +46,33 @@ final class InMemoryStore {
 
   private final Map<RecordKey, StoredRecord> singles = new HashMap<>();
   private final Map<MapKey, NavigableMap<Bytes, StoredRecord>> maps = new HashMap<>();
-  private final Map<RecordKey, DecisionLog> logs = new HashMap<>();
   private final Map<MapKey, KeyLog> keyLogs = new HashMap<>();
   private final Reader reader = new Reader();
   private final StorageReads reads =
       new StorageReads(reader, LIMITS, () -> MissingShards.NONE, () -> false);
 
   synchronized StorageResponse apply(Operation operation, Duration maxTtl, long nowUnixMillis) {
-    long nowUnixSeconds = nowUnixMillis / 1_000;
-    ExactExpiry now = new ExactExpiry(reader, nowUnixSeconds, nowUnixMillis);
     Optional<Refusal> refusal =
-        CoordinatorAdmission.refusal(operation, /* isClockWrong= */ false, maxTtl, nowUnixSeconds);
+        CoordinatorAdmission.refusal(
+            operation, /* isClockWrong= */ false, maxTtl, nowUnixMillis / 1_000);
     if (refusal.isPresent()) {
       return StorageResponse.of(refusal.get());
     }
-    if (operation instanceof Operation.ListKeys) {
-      List.copyOf(keyLogs.keySet()).forEach(key -> purge(key, nowUnixMillis));
-    } else {
-      purge(new MapKey(operation.namespace(), operation.key()), nowUnixMillis);
-    }
     return switch (operation) {
-      case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowUnixMillis);
+      case Operation.Read read -> reads.answer(read, Optional.empty(), nowUnixMillis);
       case Operation.Batch batch -> applyAll(batch, maxTtl, nowUnixMillis);
-      case Operation.CompareAndSet conditional -> StorageResponse.of(decide(conditional, now));
-      case Operation.ReadKey(var selection) -> readKey(selection, nowUnixMillis);
-      case Operation.UpdateKey update -> updateKey(update, nowUnixMillis);
+      case Operation.CompareAndSet request -> run(new RecordUpdate(request), nowUnixMillis);
+      case Operation.ReadKey(var selection) -> run(new KeyRead(selection), nowUnixMillis);
+      case Operation.UpdateKey update -> run(new KeyUpdate(update), nowUnixMillis);
       case Operation.ListKeys list ->
           KeyScan.answer(
               list,
-              KeyScan.Records.of(inOrder()).withExactExpiry(now),
+              KeyScan.Records.of(inOrder()),
+              reader,
               reads.missing(),
-              nowUnixSeconds);
+              new KeyScan.Times(nowUnixMillis, nowUnixMillis));
       case Operation.Write write -> {
-        if (!(write instanceof Operation.SetExp) || isLive(write.recordKey(), now)) {
+        if (!(write instanceof Operation.SetExp) || isLive(write.recordKey(), nowUnixMillis)) {
           write.incoming().ifPresent(incoming -> merge(write.recordKey(), incoming));
         }
         yield StorageResponse.of(Answer.Done.INSTANCE);
@@ -108,40 +92,6 @@ final class InMemoryStore {
     return StorageResponse.of(new Answer.Batch(answers));
   }
 
-  private Answer decide(Operation.CompareAndSet request, ExactExpiry now) {
-    RecordKey key = request.recordKey();
-    DecisionLog.Proposal chosen =
-        logs.getOrDefault(key, DecisionLog.EMPTY)
-            .decide(
-                request,
-                Acceptor.observe(key, MapHeaderReader.read(key, reader::read), now),
-                now.nowUnixSeconds());
-    logs.put(key, chosen.log());
-    chosen.log().write().ifPresent(write -> merge(key, write));
-    return chosen.answer();
-  }
-
-  private StorageResponse readKey(KeySelection selection, long nowUnixMillis) {
-    long second = nowUnixMillis / 1_000;
-    StorageResponse response =
-        KeyReads.answer(
-            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, second),
-            reads,
-            nowUnixMillis);
-    return response instanceof StorageResponse.Succeeded(var unused, var metadata)
-            && metadata.orElseThrow() instanceof ReplicaMetadata.OfKey ofKey
-        ? StorageResponse.of(new Answer.Snapshot(ofKey.view().snapshotAt(nowUnixMillis)))
-        : response;
-  }
-
-  private StorageResponse updateKey(Operation.UpdateKey update, long nowUnixMillis) {
-    long viewUnixMillis = KeyDecision.viewUnixMillis(update, nowUnixMillis / 1_000);
-    return run(
-        KeyDecision.selectionFor(update),
-        viewUnixMillis,
-        (log, view) -> new KeyDecision(update, log, view, viewUnixMillis, nowUnixMillis));
-  }
-
   /** Moves the TTL of a note into the header of its map, as nodes do in native mode. */
   synchronized void convert(MapKey map, long nowUnixMillis) {
     Optional<LiveRecord> note =
@@ -150,41 +100,27 @@ final class InMemoryStore {
             .flatMap(stored -> LiveRecord.of(stored, nowUnixMillis / 1_000));
     var marks =
         (StorageResponse.Succeeded)
-            reads.answerAt(TtlNotes.scanOf(map), Optional.empty(), nowUnixMillis);
+            reads.answer(TtlNotes.scanOf(map), Optional.empty(), nowUnixMillis);
     TtlNotes notes = TtlNotes.of(map, note, ((Answer.Page) marks.answer()).page());
     if (note.isPresent() || !notes.inexactFields().isEmpty()) {
-      var unused =
-          run(
-              notes.selection(),
-              nowUnixMillis,
-              (log, view) -> new MapConversion(notes, log, view, nowUnixMillis));
+      var unused = run(new MapConversion(notes), nowUnixMillis);
     }
   }
 
-  /** Runs before a map is used, so that no other code meets a field that its header hides. */
-  private void purge(MapKey key, long nowUnixMillis) {
-    if (keyLogs.containsKey(key)) {
-      var unused =
-          run(
-              KeySelection.of(key),
-              nowUnixMillis,
-              (log, view) -> new MapPurge(key, log, view, nowUnixMillis));
-    }
-  }
-
-  private StorageResponse run(
-      KeySelection selection, long viewUnixMillis, BiFunction<KeyLog, KeyView, KeyStep> stepOn) {
-    LocalKeySteps steps = new LocalKeySteps(reader, viewUnixMillis, Integer.MAX_VALUE);
+  private StorageResponse run(KeyStep step, long nowUnixMillis) {
+    LocalKeySteps steps =
+        new LocalKeySteps(reader, nowUnixMillis, Integer.MAX_VALUE, /* isNative= */ true);
+    MapKey key = step.selection().key();
     Optional<StorageResponse> response = Optional.empty();
     while (response.isEmpty()) {
-      KeyLog log = keyLogs.getOrDefault(selection.key(), KeyLog.EMPTY);
+      KeyLog log = keyLogs.getOrDefault(key, KeyLog.EMPTY);
       KeyStep.Proposal chosen =
           steps
-              .decide(selection, unused -> true, view -> stepOn.apply(log, view))
+              .decide(step, log)
               .orElseGet(() ->
                   new KeyStep.Proposal(
                       log, StorageResponse.of(Refusal.Kind.KEY_TOO_LARGE.refusal())));
-      keyLogs.put(selection.key(), chosen.log().withoutWrites());
+      keyLogs.put(key, chosen.log().withoutWrites());
       chosen.log().writes().forEach(this::merge);
       response = chosen.response();
     }
@@ -199,8 +135,10 @@ final class InMemoryStore {
     return all;
   }
 
-  private static boolean isLive(RecordKey key, ExactExpiry now) {
-    return now.read(key).filter(record -> record.isLive(now.nowUnixSeconds())).isPresent();
+  private boolean isLive(RecordKey key, long nowUnixMillis) {
+    return reads.answer(new Operation.GetExp(key), Optional.empty(), nowUnixMillis)
+            instanceof StorageResponse.Succeeded(Answer.Expires(var expiration), var unused)
+        && expiration.isPresent();
   }
 
   private void merge(RecordKey key, StoredRecord incoming) {

@@ -49,8 +49,7 @@ public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean has
   public Expiration ownOrInherited(RecordHeader field) {
     Expiration stored = field.expiration();
     boolean follows =
-        appliesTo(field)
-            && (isCopy(stored) || (!stored.isExplicit() && !expiration.isAfter(stored)));
+        isCopy(stored) || (appliesTo(field) && !stored.isExplicit() && !expiration.isAfter(stored));
     return follows ? Expiration.ofDefault(expiration.unixSeconds()) : stored;
   }
 

@@ -78,7 +78,7 @@ public record MapConversion(TtlNotes notes) implements KeyStep {
       Optional<HeaderTtl> copied =
           Optional.of(copiedTtl(state, snapshot))
               .filter(Expiration::isExplicit)
-              .map(ttl -> new HeaderTtl(ttl, found.get().highest(), /* hasCopies= */ true));
+              .map(ttl -> new HeaderTtl(ttl, coveredBy(ttl, found.get()), /* hasCopies= */ true));
       writes.setHeader(map.header().isSet(), copied.or(map::ttl));
       markOwnTtls(snapshot, writes);
     }
@@ -105,5 +105,12 @@ public record MapConversion(TtlNotes notes) implements KeyStep {
             ? notes.ttlOf(snapshot.leading())
             : snapshot.header().hasHeaderTtl() ? Expiration.NEVER : snapshot.header().expiration();
     return ttl.unixMillis() > state.nowMillis() ? ttl : Expiration.NEVER;
+  }
+
+  /**
+   * A plain write may have added a field that outlives the TTL. Then only the copies end fields.
+   */
+  private static RecordVersion coveredBy(Expiration ttl, ScannedFields found) {
+    return found.latest().unixSeconds() > ttl.unixSeconds() ? RecordVersion.NONE : found.highest();
   }
 }

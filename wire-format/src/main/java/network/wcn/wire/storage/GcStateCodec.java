@@ -16,7 +16,7 @@ import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
 
 /**
- * Encodes and decodes a database's file {@code GC}. It holds the format (1), five u64, an optional
+ * Encodes and decodes a database's file {@code GC}. It holds the format (2), five u64, an optional
  * history as in the protocol, its peers' fetch times and then their settled times, and the
  * big-endian XXH3-64 of all preceding bytes. The five numbers are the GC clock, the size of a clock
  * jump that is not yet accepted, the running time since that jump, the expiry time, and the time up
@@ -25,7 +25,10 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @see "docs/internals/protocol.md#full-repair"
  */
 public final class GcStateCodec {
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
+
+  /** Has the same fields, but its GC horizon does not say that all replicas have the tombstones. */
+  private static final int FORMAT_WITHOUT_HORIZON = 1;
 
   private GcStateCodec() {}
 
@@ -52,13 +55,17 @@ public final class GcStateCodec {
   public static GcState decode(Bytes file) {
     Bytes content = file.slice(0, Math.max(0, file.size() - Long.BYTES));
     PostcardReader in = new PostcardReader(content);
-    if (!file.equals(content.concat(ReplicaMetadata.hash(content))) || in.u8() != FORMAT) {
+    int format = file.equals(content.concat(ReplicaMetadata.hash(content))) ? in.u8() : 0;
+    if (format != FORMAT && format != FORMAT_WITHOUT_HORIZON) {
       throw new MalformedMessageException("its checksum is wrong, or its format is not " + FORMAT);
     }
+    GcClock clock = new GcClock(in.u64(), in.u64(), in.u64());
+    long expiredBySeconds = in.u64();
+    long horizonSeconds = in.u64();
     return new GcState(
-        new GcClock(in.u64(), in.u64(), in.u64()),
-        in.u64(),
-        in.u64(),
+        clock,
+        expiredBySeconds,
+        format == FORMAT ? horizonSeconds : 0,
         in.option(GcStateCodec::readHistory).map(history -> withTimes(in, history)));
   }
 

@@ -50,7 +50,8 @@ public final class TimeCodec {
 
   /** Returns whether a response says that the network is in native mode. */
   public static boolean decodeIsNative(Bytes response) {
-    return ReplicaMetadataCodec.readFlag(flagsOf(response));
+    PostcardReader flags = flagsOf(response);
+    return flags.remaining() > 0 && flags.u8() == 1;
   }
 
   private static PostcardReader flagsOf(Bytes response) {

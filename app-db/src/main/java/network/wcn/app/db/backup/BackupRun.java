@@ -161,7 +161,6 @@ final class BackupRun {
       progress.begin("Taking a snapshot", 0);
       store.copyTo(copy);
       ReleaseMark.set(copy);
-      store.origin().copyTo(copy);
       progress.begin("Checking the records", ShardId.COUNT);
       RecordCounts counts = RecordCounts.of(engine.examine(copy), pace, this::onRecordChecked);
       // Prune only after the check, so that a corrupt database never causes a good backup to be

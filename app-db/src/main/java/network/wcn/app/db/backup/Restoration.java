@@ -12,7 +12,6 @@ import network.wcn.app.base.disk.ScratchDirectory;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.MissingShardsFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.RestoreTarget;
@@ -210,7 +209,6 @@ public final class Restoration {
       new IdentityFile(restored.stagingDirectory())
           .write(DirectoryIdentity.adopted(0).withOwner(manifest.owner()));
     }
-    OriginFile.renewRestored(restored.stagingDirectory(), database, clock);
     MissingShardsFile.mark(restored.stagingDirectory());
   }
 

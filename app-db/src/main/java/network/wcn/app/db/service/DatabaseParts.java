@@ -22,7 +22,6 @@ import network.wcn.app.db.service.request.ReaderThreads;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.FinalizedFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.SwitchService;
 import network.wcn.port.backup.StoreEngine;
@@ -46,8 +45,6 @@ interface DatabaseParts {
   SelfRepair selfRepair();
 
   RestorableStore store();
-
-  OriginFile origin();
 
   GcService gc();
 

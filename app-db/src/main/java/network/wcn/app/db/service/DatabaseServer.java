@@ -147,7 +147,6 @@ public final class DatabaseServer {
         () -> finalized.releases().finalized().map(Release::number).orElse(0));
     space = Optional.of(parts.store().space());
     missing = Optional.of(parts.store().missing());
-    metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
     parts.gc().tick();
     parts.gc().exportTo(metrics);
   }
@@ -164,7 +163,6 @@ public final class DatabaseServer {
     completeness.updateReadiness();
     health.runEverySecond(completeness::updateReadiness);
     health.runEverySecond(guard::updateReadiness);
-    health.runEverySecond(parts.origin()::tick);
     health.runEverySecond(parts.gc()::tick);
     parts.scrubber().start();
     lifecycle.closing("self-repair", parts.selfRepair()).start(parts.store());

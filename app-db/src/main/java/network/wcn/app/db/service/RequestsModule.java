@@ -30,7 +30,6 @@ import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.FinalizedFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
@@ -106,14 +105,12 @@ final class RequestsModule {
       GroupCommitter committer,
       RpcTransport transport,
       FinalizedFile finalized,
-      OriginFile origin,
       WallClock clock,
       Ticker ticker) {
     return new LiveSwitch(
         directory,
         new LocalDatabase(store, directory, records -> committer.submitAll(records).join()),
         address -> new RemoteDatabase(transport, address, clock, ticker),
-        origin::add,
         finalized::isNative,
         LiveSwitch.Settings.of(DatabaseService.TIME_LIMIT),
         clock);
@@ -143,20 +140,16 @@ final class RequestsModule {
   }
 
   @Provides
-  static ReplicaHandler handler(RestorableStore store, OriginFile origin, GcService gc) {
+  static ReplicaHandler handler(RestorableStore store, GcService gc) {
     StorageReads reads =
         new StorageReads(
             store,
             PageLimits.DEFAULT,
             () -> store.missing().replica().unreadableShards(),
             () -> false,
-            origin::get,
             () -> gc.state().gcHorizonSeconds());
     return new ReplicaHandler(
-        reads,
-        store.missing()::missingShards,
-        store.summaries(),
-        () -> gc.state().expiredBySeconds());
+        reads, store.missing()::missingShards, () -> gc.state().expiredBySeconds());
   }
 
   @Provides

@@ -25,7 +25,6 @@ import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.settings.StorageSettings;
 import network.wcn.app.db.store.FinalizedFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
@@ -116,21 +115,16 @@ abstract class StoreModule {
   }
 
   @Provides
-  static OriginFile origin(RestorableStore store) {
-    return store.origin();
-  }
-
-  @Provides
   @Singleton
   static GcService gc(
       Path directory,
       RestorableStore store,
-      OriginFile origin,
+      FinalizedFile finalized,
       EngineGcTime gcTime,
       Readiness readiness,
       WallClock clock,
       Ticker ticker) {
-    return new GcService(directory, store, origin, gcTime, readiness, clock, ticker);
+    return new GcService(directory, store, finalized::isNative, gcTime, readiness, clock, ticker);
   }
 
   @Provides
@@ -150,8 +144,8 @@ abstract class StoreModule {
   @Provides
   @Singleton
   static CompletenessTracker completeness(
-      RestorableStore store, OriginFile origin, GcService gc, Readiness readiness, Ticker ticker) {
-    return new CompletenessTracker(store.missing(), origin, gc::onShardsCopied, readiness, ticker);
+      RestorableStore store, Readiness readiness, Ticker ticker) {
+    return new CompletenessTracker(store.missing(), readiness, ticker);
   }
 
   @Provides

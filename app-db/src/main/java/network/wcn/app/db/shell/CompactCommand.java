@@ -58,14 +58,13 @@ final class CompactCommand implements Runnable {
     long now = WallClock.system().unixSeconds();
     GcState saved = GcFile.read(directory, store);
     GcState state = isClockTrusted ? saved.withTrustedTime(now) : saved;
-    boolean wasIncomplete = store.missing().count() > 0;
     boolean mayLoseWrites =
         isClockTrusted && LossRules.compactionMayLoseWrites(saved.clock().unixSeconds(), now);
     if (mayLoseWrites && store.missing().replica().dataPhase() != ReplicaPhase.NEW) {
       store.missing().markIncomplete();
     }
     GcFile.save(directory, state);
-    cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()), wasIncomplete);
+    cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()));
     return new GarbageCollection(store, directory, Ticker.system()).run().orElseThrow().json();
   }
 }

@@ -2,10 +2,8 @@ package network.wcn.app.db.shell;
 
 import network.wcn.app.base.disk.Ownership;
 import network.wcn.app.db.store.RestorableStore;
-import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
-import network.wcn.domain.switching.CopyProgress;
 import network.wcn.port.rpc.RpcTransport;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,15 +32,7 @@ final class ImportCommand extends CopyCommand {
       source.requireReachable();
       try (Ownership _ = new Ownership(database.directory());
           RestorableStore store = open(database, "An import needs a directory of its own")) {
-        LocalDatabase target = new LocalDatabase(store, database.directory());
-        copy(source, target);
-        // A server that starts more than a day later would ignore the checkpoint's origin.
-        target
-            .checkpoint()
-            .map(Checkpoint::progress)
-            .filter(CopyProgress::isComplete)
-            .map(CopyProgress::origin)
-            .ifPresent(store.origin()::add);
+        copy(source, new LocalDatabase(store, database.directory()));
       }
     }
   }

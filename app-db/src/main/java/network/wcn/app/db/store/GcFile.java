@@ -8,8 +8,6 @@ import java.util.Optional;
 import network.wcn.app.base.input.InputException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.repair.GcState;
-import network.wcn.port.storage.engine.RetentionClock;
-import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.GcStateCodec;
 import org.slf4j.Logger;
@@ -29,8 +27,7 @@ public final class GcFile {
    */
   public static GcState read(Path directory, RestorableStore store) {
     return read(directory)
-        .orElseGet(() -> GcState.lastUsedAt(store.missing().lastUseBeforeOpening()))
-        .withGcHorizonAtLeast(engineSeconds(directory));
+        .orElseGet(() -> GcState.lastUsedAt(store.missing().lastUseBeforeOpening()));
   }
 
   /** Returns the saved state, or empty if the file is missing or damaged. */
@@ -46,18 +43,6 @@ public final class GcFile {
           .addKeyValue("reason", InputException.causeOf(e))
           .log("Could not read the state of tombstone GC; the next repair recreates it");
       return Optional.empty();
-    }
-  }
-
-  /**
-   * Returns the GC time that the engine has saved. An older release may have run GC since the file
-   * was written.
-   */
-  private static long engineSeconds(Path directory) {
-    try {
-      return RetentionClock.savedSeconds(directory);
-    } catch (IOException e) {
-      throw StoreDirectory.failed("reading the saved time of " + directory, e);
     }
   }
 

@@ -14,7 +14,6 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.ExportCursor;
@@ -77,10 +76,6 @@ public final class RestorableStore implements CopyableStore {
     return files.missing;
   }
 
-  public OriginFile origin() {
-    return files.origin;
-  }
-
   @Override
   public int longestKeyBytes() {
     return files.current().longestKeyBytes();
@@ -130,16 +125,9 @@ public final class RestorableStore implements CopyableStore {
           // Every write comes through here, whatever its source.
           List<Merge> batch = PurgeEntries.withEntries(merges);
           List<MergeResult> results = files.current().apply(batch);
-          for (Merge merge : batch) {
-            files.summaries.onStored(merge.key(), merge.incoming().header());
-          }
           files.commits.recordCommit(files.current().commitPosition());
           return results.subList(0, merges.size());
         });
-  }
-
-  public FieldSummaries summaries() {
-    return files.summaries;
   }
 
   @Override

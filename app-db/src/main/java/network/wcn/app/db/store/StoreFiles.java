@@ -3,7 +3,6 @@ package network.wcn.app.db.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
@@ -21,9 +20,7 @@ final class StoreFiles {
   private static final Logger log = LoggerFactory.getLogger(StoreFiles.class);
 
   final MissingShardsFile missing;
-  final OriginFile origin;
   final CommitFile commits;
-  final FieldSummaries summaries = new FieldSummaries();
 
   private final StoreEngine engine;
   private final Path directory;
@@ -46,7 +43,6 @@ final class StoreFiles {
             usedAt.isPresent() && FirstRelease.holdsRecords(current)
                 ? usedAt
                 : OptionalLong.empty());
-    this.origin = new OriginFile(directory, clock);
     resumeAfter(check);
   }
 
@@ -74,8 +70,6 @@ final class StoreFiles {
   }
 
   private void resumeAfter(LossCheck check) {
-    summaries.clear();
-    origin.reload();
     if (check.isLost()) {
       missing.markAllMissing();
     }

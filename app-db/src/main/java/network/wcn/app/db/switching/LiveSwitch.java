@@ -1,6 +1,5 @@
 package network.wcn.app.db.switching;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,12 +8,9 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.domain.release.ReleaseFence;
-import network.wcn.domain.replica.ReferenceOrigin;
-import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.switching.SwitchState;
 import network.wcn.domain.switching.SwitchState.Direction;
 import network.wcn.domain.switching.SwitchState.Phase;
@@ -40,7 +36,6 @@ public final class LiveSwitch implements AutoCloseable {
   private final Path directory;
   private final LocalDatabase local;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
-  private final Consumer<ReferenceOrigin> onImport;
   private final BooleanSupplier isNative;
   private final Settings settings;
   private final WallClock clock;
@@ -87,16 +82,11 @@ public final class LiveSwitch implements AutoCloseable {
     }
   }
 
-  /**
-   * Prepares to switch {@code local}, which is in {@code directory}; call {@link #resume} next.
-   *
-   * @param onImport called for a complete import, before the database serves reads from it
-   */
+  /** Prepares to switch {@code local}, which is in {@code directory}; call {@link #resume} next. */
   public LiveSwitch(
       Path directory,
       LocalDatabase local,
       Function<DatabaseAddress, RemoteDatabase> dialer,
-      Consumer<ReferenceOrigin> onImport,
       BooleanSupplier isNative,
       Settings settings,
       WallClock clock) {
@@ -104,7 +94,6 @@ public final class LiveSwitch implements AutoCloseable {
     this.directory = directory;
     this.local = local;
     this.dialer = dialer;
-    this.onImport = onImport;
     this.settings = settings;
     this.clock = clock;
   }
@@ -127,7 +116,8 @@ public final class LiveSwitch implements AutoCloseable {
 
   /** Resumes the switch that is saved in the directory, if there is one. */
   public synchronized void resume() {
-    boolean isImported = reportImport();
+    boolean isImported =
+        local.checkpoint().filter(saved -> saved.progress().isComplete()).isPresent();
     Optional<SwitchFile> saved = SwitchFile.readFrom(directory);
     if (saved.isPresent() && saved.get().isImport() && isImported) {
       SwitchFile.removeFrom(directory);
@@ -153,15 +143,6 @@ public final class LiveSwitch implements AutoCloseable {
   /** Returns whether another database takes part in serving the operator's records. */
   public boolean isUnderWay() {
     return route().filter(route -> !route.state().hasOursTakenOver()).isPresent();
-  }
-
-  /** Calls {@code onImport} if an import is complete, and returns whether one is. */
-  @CanIgnoreReturnValue
-  private boolean reportImport() {
-    Optional<CopyProgress> imported =
-        local.checkpoint().map(Checkpoint::progress).filter(CopyProgress::isComplete);
-    imported.map(CopyProgress::origin).ifPresent(onImport);
-    return imported.isPresent();
   }
 
   /** Carries out a request and returns the resulting status. May wait for the other database. */
@@ -373,7 +354,6 @@ public final class LiveSwitch implements AutoCloseable {
     if (complete.isImport()) {
       // The checkpoint is the commit point. After a crash, the next start does the rest.
       copy.markComplete();
-      reportImport();
       startSession(complete, copying.reference());
       copying.reference().close();
       SwitchFile.removeFrom(directory);

@@ -164,7 +164,7 @@ abstract class ServicesModule {
             replicas,
             database.bulk(),
             missedWrites,
-            coordinator::startRepair,
+            coordinator::startVote,
             database.hints()::onCheckIn,
             nearestReads::setLease,
             releases::releases,

@@ -22,6 +22,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.port.rpc.LinkSettings;
 import network.wcn.port.rpc.Priority;
@@ -53,16 +54,12 @@ public final class DirectCalls implements AutoCloseable {
   /** How long closing waits for writes that are still on their way to the slower replicas. */
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The limit on concurrent background repairs of maps. */
-  private static final int MAX_BACKGROUND_REPAIRS = 4;
-
   private final DirectNetwork network;
   private final ReplicaCalls calls;
   private final Ticker ticker;
 
   @GuardedBy("itself")
-  private final DirectRouting routing =
-      new DirectRouting(new RepairPermits(MAX_BACKGROUND_REPAIRS));
+  private final DirectRouting routing = new DirectRouting();
 
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(
@@ -152,7 +149,7 @@ public final class DirectCalls implements AutoCloseable {
         DirectReplicas replicas,
         Deadline deadline,
         ClientListener listener) {
-      this.machine = Coordination.of(operation, context);
+      this.machine = Coordinations.of(operation, context);
       this.replicas = replicas;
       this.roundTrip = replicas.roundTrip(context.quorum().replicas());
       this.deadline = deadline;

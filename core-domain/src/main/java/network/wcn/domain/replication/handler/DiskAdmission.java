@@ -10,6 +10,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.maintenance.DiskBudget.Level;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
@@ -170,8 +171,10 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
   private static Level levelForHeader(Optional<StoredRecord> before, StoredRecord after) {
     MapHeader old = MapHeader.of(before);
     MapState next = MapState.of(Optional.of(after));
-    // A header is also rewritten by a purge, and with every value of its map.
-    boolean setsNoTtl = next.ttl().isEmpty() || next.header().expiration().equals(old.expiration());
+    // A header is also rewritten by a purge, by a conversion, and with every value of its map.
+    boolean setsNoTtl =
+        next.ttl().stream().allMatch(HeaderTtl::hasCopies)
+            || next.header().expiration().equals(old.expiration());
     return after.payload().isEmpty()
             || next.header().clearedAt().isAfter(old.clearedAt())
             || setsNoTtl

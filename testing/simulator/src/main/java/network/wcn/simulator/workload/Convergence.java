@@ -6,7 +6,6 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;

@@ -12,7 +12,6 @@ import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairScan;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.listing.KeyScan;
 

@@ -1,6 +1,5 @@
 package network.wcn.simulator.world;
 
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 

@@ -26,7 +26,6 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.PurgeList;
-import network.wcn.domain.replication.reads.FieldSummaries;
 
 /**
  * The records of a simulated database: only synced ones survive a crash. Each sync is one batch,

@@ -8,17 +8,16 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.GcFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -43,7 +42,7 @@ public final class GcService {
 
   private final Path directory;
   private final RestorableStore store;
-  private final OriginFile origin;
+  private final BooleanSupplier isNative;
   private final EngineGcTime engineGcTime;
   private final Readiness readiness;
   private final WallClock clock;
@@ -62,14 +61,14 @@ public final class GcService {
   public GcService(
       Path directory,
       RestorableStore store,
-      OriginFile origin,
+      BooleanSupplier isNative,
       EngineGcTime engineGcTime,
       Readiness readiness,
       WallClock clock,
       Ticker ticker) {
     this.directory = directory;
     this.store = store;
-    this.origin = origin;
+    this.isNative = isNative;
     this.engineGcTime = engineGcTime;
     this.readiness = readiness;
     this.clock = clock;
@@ -89,7 +88,6 @@ public final class GcService {
   /** Call this every second, from one thread. The state is saved before the engine acts on it. */
   public void tick() {
     GcCutoff cutoff = advance();
-    origin.add(renewedOrigin());
     GcState state = state();
     boolean hasJumped = state.clock().jumpSeconds() > 0 && saved.clock().jumpSeconds() == 0;
     if (hasJumped) {
@@ -117,14 +115,12 @@ public final class GcService {
       knownFailures = failures;
       gc.requestRepair();
     }
-    long now = clock.unixSeconds();
-    GcCutoff cutoff = gc.tick(uptimeSeconds(), now, engineGcTime.newestWriteSeconds(), health());
-    gc.noteOrigin(origin.get(), now);
-    return cutoff;
-  }
-
-  private synchronized ReferenceOrigin renewedOrigin() {
-    return gc.renewed(origin.get(), clock.unixSeconds());
+    return gc.tick(
+        uptimeSeconds(),
+        clock.unixSeconds(),
+        engineGcTime.newestWriteSeconds(),
+        health(),
+        isNative.getAsBoolean());
   }
 
   public DatabaseGc.Health health() {
@@ -149,7 +145,6 @@ public final class GcService {
   }
 
   public synchronized RepairReply.Status status() {
-    gc.noteOrigin(origin.get(), clock.unixSeconds());
     return gc.status();
   }
 
@@ -161,10 +156,5 @@ public final class GcService {
   public synchronized RepairReply.Status requestRepair() {
     gc.requestRepair();
     return gc.status();
-  }
-
-  /** Raises the GC horizon, because records arrive from a database that may have purged more. */
-  public synchronized void onShardsCopied() {
-    gc.onShardsCopied(clock.unixSeconds());
   }
 }

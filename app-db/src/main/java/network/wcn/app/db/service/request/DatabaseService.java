@@ -27,7 +27,6 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
-import network.wcn.domain.replication.paxos.LocalKeyDecision;
 import network.wcn.port.metrics.CallMetrics;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
@@ -63,7 +62,6 @@ public final class DatabaseService implements RpcService {
   private final ReaderThreads readers;
   private final KeyLister lister;
   private final GroupCommitter committer;
-  private final LocalUpdates localUpdates;
   private final FutureVersionCheck futureVersions;
   private final SignatureGuard signatures;
   private final BulkTransfers transfers;
@@ -98,7 +96,6 @@ public final class DatabaseService implements RpcService {
     this.readers = readers;
     this.lister = lister;
     this.committer = committer;
-    this.localUpdates = new LocalUpdates(committer, clock);
     this.futureVersions = futureVersions;
     this.signatures = signatures;
     this.transfers = transfers;
@@ -177,16 +174,11 @@ public final class DatabaseService implements RpcService {
               failure ->
                   failure.ifPresentOrElse(
                       call::refuse, () -> call.answer(futureVersions.responseTo(request, DONE))));
-      case ReplicaStep.CommitGuarded(var request, LocalKeyDecision update) ->
-          localUpdates.submit(
-              update, call, response -> call.answer(futureVersions.responseTo(request, response)));
       case ReplicaStep.CommitGuarded(var request, var write) ->
           committer.submit(
               write,
               call.deadline(),
-              response ->
-                  call.answer(
-                      futureVersions.responseTo(request, write.onceStored(response, unixMillis()))),
+              response -> call.answer(futureVersions.responseTo(request, response)),
               call::refuse);
     }
   }
@@ -207,7 +199,8 @@ public final class DatabaseService implements RpcService {
         switch (request.operation()) {
           case Operation.ListKeys _ -> 1;
           case Operation.ReadKey _
-              when request.trailer().orElse(null) instanceof RequestTrailer.Read ->
+              when request.trailer().orElse(null) instanceof RequestTrailer.View view
+                  && view.ballot().isNone() ->
               2;
           case Operation.OfKey _ -> 3;
           case Operation _ -> 0;
@@ -233,12 +226,8 @@ public final class DatabaseService implements RpcService {
         || call.isOverdue()) {
       return false;
     }
-    long millis = unixMillis();
-    if (localUpdates.queueBehindUpdates(read, call)) {
-      return true;
-    }
     try {
-      call.answer(read.answer(cached.get(), () -> false, millis));
+      call.answer(read.answer(cached.get(), () -> false, unixMillis()));
       return true;
     } catch (NotCachedException | StoreException _) {
       return false; // A reader thread reads it, or reports the fault.
@@ -250,9 +239,6 @@ public final class DatabaseService implements RpcService {
       return call::drop;
     }
     long millis = unixMillis();
-    if (localUpdates.queueBehindUpdates(read, call)) {
-      return () -> {};
-    }
     StorageResponse response;
     try {
       response = store.reading(records -> read.answer(records, call::isOverdue, millis));

@@ -119,7 +119,6 @@ public final class RepairRequests implements RpcService, AutoCloseable {
     if (!isSwitching.getAsBoolean()) {
       serve(call, request);
     } else {
-      gc.onShardsCopied();
       answer(call, new RepairReply.Unsupported());
     }
   }

@@ -83,7 +83,7 @@ final class RoutedTransfers {
       if (!(DataTransferCodec.decodeItem(next.get()) instanceof DataItem.Frame frame)) {
         store(batch);
         if (routes.get().filter(route -> route.state().reader() != Side.OURS).isEmpty()) {
-          // Otherwise the switch decides when our database is complete, and marks its origin.
+          // Otherwise the switch decides when our database is complete.
           listener.referenceTransferEnded();
         }
         return;

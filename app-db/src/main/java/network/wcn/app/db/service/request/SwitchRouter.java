@@ -18,7 +18,6 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.switching.SwitchState;
@@ -88,7 +87,7 @@ public final class SwitchRouter {
     SwitchState state = route.get().state();
     if (request.isExtension() && state.writers().contains(Side.REFERENCE)) {
       // The operator may still go back to the reference, so reply as the reference would.
-      call.answer(ReplicaMessages.NOT_UNDERSTOOD);
+      call.answer(StorageResponse.of(new Answer.Expires(Optional.empty())));
       return true;
     }
     List<Side> sides =

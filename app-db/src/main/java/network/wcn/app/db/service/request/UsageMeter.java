@@ -36,7 +36,8 @@ public final class UsageMeter {
   }
 
   private static boolean isBallot(RequestTrailer trailer) {
-    return trailer instanceof RequestTrailer.Ballot || trailer instanceof RequestTrailer.KeyBallot;
+    return trailer instanceof RequestTrailer.Log
+        || (trailer instanceof RequestTrailer.View view && !view.ballot().isNone());
   }
 
   /** Returns empty until the size of the directory has been measured. */

@@ -6,7 +6,6 @@ import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.MissingShardsFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.Replica;
@@ -34,8 +33,6 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
   private final MissingShardsFile file;
-  private final OriginFile origin;
-  private final Runnable onCopy;
   private final Readiness readiness;
   private final Ticker ticker;
   private volatile boolean isInUse;
@@ -44,15 +41,8 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   /** The shards that were missing after the latest report of a node. */
   private MissingShards reported = MissingShards.NONE;
 
-  public CompletenessTracker(
-      MissingShardsFile file,
-      OriginFile origin,
-      Runnable onCopy,
-      Readiness readiness,
-      Ticker ticker) {
+  public CompletenessTracker(MissingShardsFile file, Readiness readiness, Ticker ticker) {
     this.file = file;
-    this.origin = origin;
-    this.onCopy = onCopy;
     this.readiness = readiness;
     this.ticker = ticker;
   }
@@ -67,7 +57,6 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
 
   @Override
   public void imported() {
-    onCopy.run();
     noteProgress();
   }
 
@@ -77,14 +66,11 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
 
   @Override
   public void referenceTransferEnded() {
-    // A node of the reference reports neither which shard it has copied, nor from where.
-    origin.note(new ShardChange(ShardChange.Kind.FROM_REFERENCE, ShardSet.ALL));
     file.noteReferenceTransfer();
   }
 
   @Override
   public void referenceTransferLost(ShardSet shards) {
-    origin.note(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
     file.noteLostReferenceTransfer(shards);
   }
 
@@ -95,7 +81,6 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
 
   @Override
   public void note(ShardChange change) {
-    origin.note(change);
     file.reassign(change);
   }
 

@@ -18,7 +18,6 @@ import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.store.GcFile;
-import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;

@@ -31,11 +31,13 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.overload.OperationCost;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.repair.RepairSession;
 import network.wcn.domain.repair.WriteWatch;
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.usage.OperationMeter;
 import network.wcn.domain.usage.Verdict;
 import network.wcn.port.metrics.Metrics;
@@ -58,9 +60,6 @@ import network.wcn.wire.storage.StorageCodec;
 public final class CoordinatorService implements RpcService {
   private static final Duration REPAIR_TIMEOUT = Duration.ofSeconds(5);
 
-  /** The maximum number of maps that are repaired concurrently in the background. */
-  private static final int MAX_BACKGROUND_REPAIRS = 16;
-
   private final ViewSource views;
   private final ClientAccess access;
   private final QuotaGate quotas;
@@ -72,7 +71,6 @@ public final class CoordinatorService implements RpcService {
   private final ClockCheck clockCheck;
   private final Ticker ticker;
   private final RunningOperation.Counters counters;
-  private final RepairBudget repairBudget = new RepairPermits(MAX_BACKGROUND_REPAIRS);
   private final Map<OperationCost, AdmissionControl> admissions =
       new EnumMap<>(OperationCost.class);
   private final AtomicInteger readCounter = new AtomicInteger();
@@ -196,8 +194,8 @@ public final class CoordinatorService implements RpcService {
             ? nearestReads.replicaFor(operation, view, context.nowUnixSeconds())
             : OptionalInt.empty();
     return replica.isPresent()
-        ? Coordination.ofNearest(operation, replica.getAsInt(), context, view)
-        : Coordination.of(operation, context, view);
+        ? Coordinations.ofNearest(operation, replica.getAsInt(), context, view)
+        : Coordinations.of(operation, context, view);
   }
 
   /**
@@ -205,26 +203,34 @@ public final class CoordinatorService implements RpcService {
    * it on a virtual thread.
    */
   @CanIgnoreReturnValue
-  public boolean repair(Operation.Read read) {
+  public boolean repair(Operation.RecordRead read) {
     return startRepair(read).join() instanceof StorageResponse.Succeeded;
   }
 
+  /** Starts a full repair's vote on a record. */
+  public CompletableFuture<StorageResponse> startVote(
+      RecordKey key, RepairSession.Step.Voting voting) {
+    return startInBackground(
+        new Operation.Get(key),
+        context -> Coordinations.ofVote(key, voting.slot(), voting.beganSeconds(), context));
+  }
+
   /** Starts the same read as {@link #repair} without waiting for it. */
-  public CompletableFuture<StorageResponse> startRepair(Operation.Read read) {
-    return startInBackground(read, context -> Coordination.ofRepair(read, context));
+  public CompletableFuture<StorageResponse> startRepair(Operation.RecordRead read) {
+    return startInBackground(read, context -> Coordinations.ofRepair(read, context));
   }
 
   /** Starts to convert a map, if it is in an earlier format. */
   public CompletableFuture<StorageResponse> startConversion(MapKey map) {
     Operation read = new Operation.Get(MapTtl.noteOf(map));
-    return startInBackground(read, context -> Coordination.of(read, context, views.view()));
+    return startInBackground(read, context -> Coordinations.of(read, context, views.view()));
   }
 
   /** Starts to free the space of a map that was deleted or has expired. */
   CompletableFuture<StorageResponse> startPurge(MapKey map) {
     return startInBackground(
         new Operation.ReadKey(KeySelection.of(map)),
-        context -> Coordination.ofPurge(map, ticker.nanos(), context));
+        context -> Coordinations.ofPurge(map, context));
   }
 
   private CompletableFuture<StorageResponse> startInBackground(
@@ -257,6 +263,6 @@ public final class CoordinatorService implements RpcService {
   private CoordinationContext context(ClusterView view, Operation operation, long nowMicros) {
     long nowNanos = KeyspaceSchedule.unixNanos(nowMicros);
     return CoordinationContext.of(
-        view, operation, nowNanos, replicas, readCounter::incrementAndGet, repairBudget);
+        view, operation, nowNanos, replicas, readCounter::incrementAndGet);
   }
 }

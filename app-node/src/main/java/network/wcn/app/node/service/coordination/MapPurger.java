@@ -20,6 +20,7 @@ import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
@@ -109,8 +110,8 @@ public final class MapPurger implements AutoCloseable {
           instanceof ReplicaMetadata.OfFields due)) {
         break;
       }
-      for (Bytes name : due.names()) {
-        MapKey map = PurgeList.mapOf(name);
+      for (StoredField entry : due.fields()) {
+        MapKey map = PurgeList.mapOf(entry.name());
         ShardId shard = ShardId.of(map.key());
         if (!holds(slot.getAsInt(), shard)) {
           unlist(map, entryVersionOf(map));

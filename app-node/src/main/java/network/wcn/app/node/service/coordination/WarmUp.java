@@ -94,7 +94,7 @@ public final class WarmUp {
           while (next < READS && !deadline.hasPassed(adapters.ticker())) {
             Operation.Read read = operation(next);
             read(link, read, deadline);
-            coordinator.repair(read);
+            coordinator.repair(new Operation.Get(read.namespace(), read.key()));
             next = reads.getAndIncrement();
           }
         });

@@ -4,12 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.doctor.Checkup;
-import network.wcn.domain.repair.RepairHistory;
 
 /**
  * Explains a node's {@link RepairPage} for status and doctor commands.
@@ -22,7 +20,6 @@ public record RepairAdvice(JsonNode repair) {
 
   static final String REFERENCE = "legacy";
   static final String OVERDUE = "holds_up_gc";
-  static final String GIVEN_UP = "given_up";
   static final String REFERENCE_PEERS = "legacy_peers";
   static final String REFERENCE_DATABASE = "legacy_database";
 
@@ -51,16 +48,14 @@ public record RepairAdvice(JsonNode repair) {
 
   /** Returns the reason, if it is unknown whether the database has missed writes. */
   public Optional<String> reasonCatchUpIsUnknown() {
-    String servers = "the reference";
     return Optional.ofNullable(repair.path("unknown_reason").textValue())
         .map(reason ->
             "it is unknown whether writes were missed, because "
                 + switch (reason) {
-                  case REFERENCE_DATABASE ->
-                      "the database runs %s, or is in a switch".formatted(servers);
+                  case REFERENCE_DATABASE -> "the database runs the reference, or is in a switch";
                   case REFERENCE_PEERS ->
-                      "too few replicas can be compared: these run %s: %s"
-                          .formatted(servers, referencePeerNames());
+                      "too few replicas can be compared: these run the reference: "
+                          + referencePeerNames();
                   default -> Printable.line(reason);
                 });
   }
@@ -72,28 +67,15 @@ public record RepairAdvice(JsonNode repair) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns advice for each replica that delays tombstone GC, or that GC has given up on. */
+  /** Returns advice for each replica that delays tombstone GC. */
   public List<String> adviceOnLaggingReplicas() {
-    return peers().flatMap(peer -> advice(peer).stream()).toList();
-  }
-
-  private Optional<String> advice(JsonNode peer) {
-    int roundsLeft = RepairHistory.MAX_MISSED_ROUNDS + 1 - peer.path("missed_rounds").asInt();
-    return switch (peer.path("state").asText()) {
-      case OVERDUE ->
-          Optional.of(
-              ("tombstone GC is waiting for %s, which costs about %d MB. Bring that replica back or"
-                      + " replace it. It will be given up within %d hours")
-                  .formatted(
-                      nameOf(peer),
-                      Math.ceilDiv(repair.path("held_bytes").asLong(), 1_000_000),
-                      TimeUnit.SECONDS.toHours(roundsLeft * RepairHistory.PERIOD_SECONDS)));
-      case GIVEN_UP ->
-          Optional.of(
-              "tombstone GC has given up on %s. Replace that replica, or start it and it catches up by itself"
-                  .formatted(nameOf(peer)));
-      default -> Optional.empty();
-    };
+    return peers()
+        .filter(peer -> peer.path("state").asText().equals(OVERDUE))
+        .map(peer ->
+            ("tombstone GC is waiting for %s, which costs about %d MB of disk space. Start that machine, or run wcn network replace or wcn network remove")
+                .formatted(
+                    nameOf(peer), Math.ceilDiv(repair.path("held_bytes").asLong(), 1_000_000)))
+        .toList();
   }
 
   /** Adds the findings, whose names start with {@code prefix}. */

@@ -136,9 +136,6 @@ public final class RepairPage {
   }
 
   private static String stateOf(RepairHistory.Peer peer) {
-    if (peer.isGivenUp()) {
-      return RepairAdvice.GIVEN_UP;
-    }
     if (peer.isOverdue()) {
       return RepairAdvice.OVERDUE;
     }

@@ -8,8 +8,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.node.service.membership.ClockCheck;
 import network.wcn.app.node.service.membership.OperatorLinks;
@@ -17,7 +17,7 @@ import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.CaughtUpLease;
@@ -55,7 +55,8 @@ public final class RepairService implements AutoCloseable {
   private final OperatorLinks replicas;
   private final RpcLink database;
   private final MissedWriteExchange missedWrites;
-  private final Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead;
+  private final BiFunction<RecordKey, RepairSession.Step.Voting, CompletableFuture<StorageResponse>>
+      vote;
   private final Consumer<RepairReply> onReply;
   private final Consumer<Optional<CaughtUpLease>> onLease;
   private final Supplier<ServerReleases> releases;
@@ -86,7 +87,7 @@ public final class RepairService implements AutoCloseable {
   /**
    * Creates the service without starting it.
    *
-   * @param quorumRead starts a read that repairs the record on all replicas
+   * @param vote starts the vote on a record, in compatible mode
    * @param onReply receives the database's reply to each check-in
    * @param onLease receives the lease that each reply grants, or empty if it grants none
    */
@@ -95,7 +96,7 @@ public final class RepairService implements AutoCloseable {
       OperatorLinks replicas,
       RpcLink database,
       MissedWriteExchange missedWrites,
-      Function<Operation.Read, CompletableFuture<StorageResponse>> quorumRead,
+      BiFunction<RecordKey, RepairSession.Step.Voting, CompletableFuture<StorageResponse>> vote,
       Consumer<RepairReply> onReply,
       Consumer<Optional<CaughtUpLease>> onLease,
       Supplier<ServerReleases> releases,
@@ -108,7 +109,7 @@ public final class RepairService implements AutoCloseable {
     this.replicas = replicas;
     this.database = database;
     this.missedWrites = missedWrites;
-    this.quorumRead = quorumRead;
+    this.vote = vote;
     this.onReply = onReply;
     this.onLease = onLease;
     this.releases = releases;
@@ -226,10 +227,14 @@ public final class RepairService implements AutoCloseable {
     int ownSlot = activeDriver.neighbours().ownSlot();
     RepairSession repair = session.get();
     RepairSession.Step step = finishStep(repair, repair.step(clock.unixSeconds()), ownSlot);
-    if (step instanceof RepairSession.Step.Voting(var reads)) {
-      List<CompletableFuture<StorageResponse>> running = reads.stream().map(quorumRead).toList();
-      List<StorageResponse> votes = running.stream().map(CompletableFuture::join).toList();
-      step = finishStep(repair, repair.onVotes(votes), ownSlot);
+    if (step instanceof RepairSession.Step.Voting voting) {
+      List<CompletableFuture<StorageResponse>> running =
+          voting.keys().stream().map(key -> vote.apply(key, voting)).toList();
+      step =
+          finishStep(
+              repair,
+              repair.onVotes(running.stream().map(CompletableFuture::join).toList()),
+              ownSlot);
     }
     long endNanos = ticker.nanos();
     Duration pause;

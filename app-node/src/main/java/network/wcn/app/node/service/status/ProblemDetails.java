@@ -20,7 +20,7 @@ public record ProblemDetails(JsonNode status, Instant now) {
     List<String> messages =
         switch (problem.check()) {
           case NOT_CAUGHT_UP -> repair.catchUpProgress().stream().toList();
-          case TOMBSTONE_GC_HELD_UP, REPLICA_GIVEN_UP -> repair.adviceOnLaggingReplicas();
+          case TOMBSTONE_GC_HELD_UP -> repair.adviceOnLaggingReplicas();
           case UPGRADE_REQUIRED -> new ReleaseAdvice(status).upgradeOfNode(now).stream().toList();
           default -> List.of();
         };

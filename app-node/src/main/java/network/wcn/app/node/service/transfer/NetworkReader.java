@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
@@ -22,7 +21,6 @@ import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.ViewUpdate;
-import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.BackupCopy;
 import network.wcn.domain.transfer.TransferSchedule;
 import network.wcn.port.rpc.LinkTarget;
@@ -55,7 +53,6 @@ public final class NetworkReader implements AutoCloseable {
   private final Ticker ticker = Ticker.system();
   private final TransferTimeouts timeouts =
       new TransferTimeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, ticker);
-  private final RepairStatuses statuses = new RepairStatuses(ticker);
   private final Timer timer = new Timer();
   private final Map<LinkTarget, RpcLink> links = new HashMap<>();
   private final Map<Integer, String> failures = new TreeMap<>();
@@ -116,38 +113,11 @@ public final class NetworkReader implements AutoCloseable {
   private boolean tryRead(ClusterView view, ShardSet shards, Consumer<DataItem.Frame> receiver) {
     Optional<BackupCopy> copy;
     do {
-      Map<Integer, RepairReply> replies = statusesOf(view);
-      long now = WallClock.system().unixSeconds();
       copy =
           BackupCopy.of(
-              view.primary(),
-              shards,
-              failures.keySet(),
-              (slot, shard) ->
-                  RepairStatuses.vouchedSeconds(
-                      Objects.requireNonNull(replies.get(slot)), view, shard),
-              replies.values().stream().anyMatch(reply -> reply.mayLackTombstones(now)),
-              now);
+              view.primary(), shards, failures.keySet(), WallClock.system().unixSeconds());
     } while (copy.isPresent() && !tryCopy(view, copy.get(), receiver));
     return copy.isPresent();
-  }
-
-  /**
-   * Fetches the repair status of each member that has not failed, and records those that do not
-   * reply as failed.
-   */
-  private Map<Integer, RepairReply> statusesOf(ClusterView view) {
-    Map<Integer, RepairReply> replies = new HashMap<>();
-    for (int slot : view.primary().members()) {
-      try {
-        if (!failures.containsKey(slot)) {
-          replies.put(slot, statuses.ask(anyNodeOf(view, slot), view.releases()));
-        }
-      } catch (ShardReader.MissedException e) {
-        recordFailure(view, slot, e);
-      }
-    }
-    return replies;
   }
 
   private boolean tryCopy(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
@@ -163,7 +133,7 @@ public final class NetworkReader implements AutoCloseable {
             .read(
                 source.getValue(),
                 (_, key, record) ->
-                    copy.toStore(slot, key, record)
+                    copy.toStore(key, record)
                         .ifPresent(kept -> receiver.accept(DataItem.Frame.of(key, kept))));
       } catch (ShardReader.MissedException e) {
         recordFailure(view, slot, e);

@@ -6,8 +6,6 @@ import static network.wcn.domain.transfer.TransferSchedule.FailureKind.UNUSABLE;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
@@ -16,21 +14,19 @@ import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ReferenceRecords;
-import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
-import network.wcn.domain.transfer.TransferSchedule.Attempt;
-import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -61,8 +57,6 @@ final class ShardCopier implements AutoCloseable {
   private final LongAdder bytes = new LongAdder();
   private final Ticker ticker;
   private final WallClock clock;
-  private final RepairStatuses statuses;
-  private volatile NetworkReleases releases = NetworkReleases.NONE;
 
   private final AtomicBoolean hasWarnedOfPartialCopy = new AtomicBoolean();
 
@@ -88,7 +82,6 @@ final class ShardCopier implements AutoCloseable {
     this.timeouts = timeouts;
     this.clock = clock;
     this.ticker = ticker;
-    this.statuses = new RepairStatuses(ticker);
   }
 
   long records() {
@@ -101,7 +94,6 @@ final class ShardCopier implements AutoCloseable {
 
   /** Follows the cluster, so that operators' new nodes are found. */
   void follow(ClusterView view) {
-    releases = view.releases();
     sources.onView(view, Optional.empty());
   }
 
@@ -114,14 +106,8 @@ final class ShardCopier implements AutoCloseable {
   boolean holdsAny(int operator, ShardSet shards, long keyspaceVersion) throws MissedException {
     RpcLink node = anyNodeOf(operator);
     try {
-      boolean holdsAny =
-          new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, timeouts, ticker)
-              .holdsAny(shards);
-      // No copy follows for an empty source, so report here that it may lack tombstones.
-      if (!holdsAny && statuses.ask(node, releases).mayLackTombstones(clock.unixSeconds())) {
-        reportReferenceOrigin(shards);
-      }
-      return holdsAny;
+      return new ShardReader(node, keyspaceVersion, ShardReader.Scope.ALL, timeouts, ticker)
+          .holdsAny(shards);
     } catch (MissedException e) {
       boolean hasNothing =
           e.miss().kind() == LACKS_SHARDS
@@ -145,66 +131,14 @@ final class ShardCopier implements AutoCloseable {
 
   /**
    * Copies the shards of {@code effect}. Returns empty on success, otherwise the source that
-   * failed.
+   * failed. All passes run even if the disk is full, because later ones may free space.
    *
-   * @throws TransferException if our own database fails, or has no space for all records
+   * @throws TransferException if our own database fails or has no space, or if the sources disagree
    */
   Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view) {
-    Attempt attempt = effect.attempt();
-    Map<Pass, RepairReply> replies = new HashMap<>();
-    // A status holds only for the node that sent it. The operator's other node may run the
-    // reference, and then a copy through it lacks tombstones.
-    Map<Pass, RpcLink> links = new HashMap<>();
-    for (Pass read : ShardCopy.reads(attempt)) {
-      try {
-        RpcLink link = linkOf(read);
-        links.put(read, link);
-        replies.put(read, statuses.ask(link, view.releases()));
-      } catch (MissedException e) {
-        return failureOf(read, e.miss());
-      }
-    }
-    ShardCopy copy = ShardCopy.of(attempt, replies, view, clock.unixSeconds());
-    if (copy.mayLackTombstones()) {
-      try {
-        reportReferenceOrigin(attempt.shards());
-      } catch (MissedException e) {
-        throw new TransferException(e.miss().why(), e);
-      }
-    }
-    return copy(attempt.shards(), copy, links, effect.keyspaceVersion(), targetIn(view));
-  }
-
-  private Target targetIn(ClusterView view) {
-    try {
-      return statuses.ask(database, view.releases()) instanceof RepairReply.Status
-          ? Target.OURS
-          : Target.REFERENCE;
-    } catch (MissedException e) {
-      throw new TransferException(
-          "the operator's own database sends no status: " + e.miss().why(), e);
-    }
-  }
-
-  private void reportReferenceOrigin(ShardSet shards) throws MissedException {
-    try {
-      new OwnShards(database, ticker)
-          .announce(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
-    } catch (LinkException _) {
-      throw new MissedException("the operator's own database does not answer", FAILED);
-    }
-  }
-
-  /**
-   * Runs all passes of a copy. Continues even if the disk is full, because later passes may free
-   * space.
-   */
-  private Optional<Failure> copy(
-      ShardSet shards,
-      ShardCopy copy,
-      Map<Pass, RpcLink> links,
-      long keyspaceVersion,
-      Target target) {
+    ShardCopy copy =
+        new ShardCopy(effect.attempt(), view.releases().isNative(), clock.unixSeconds());
+    Target target = targetIn(view);
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data"
@@ -215,7 +149,12 @@ final class ShardCopier implements AutoCloseable {
       try {
         isStored &=
             runPass(
-                copy, pass, links.getOrDefault(pass, database), shards, keyspaceVersion, target);
+                copy,
+                pass,
+                linkOf(pass),
+                effect.attempt().shards(),
+                effect.keyspaceVersion(),
+                target);
       } catch (MissedException e) {
         return failureOf(pass, e.miss());
       }
@@ -223,7 +162,21 @@ final class ShardCopier implements AutoCloseable {
     if (!isStored) {
       throw DatabaseWriter.refused(Refusal.diskFull());
     }
+    copy.problem()
+        .ifPresent(problem -> {
+          throw new TransferException(problem);
+        });
     return Optional.empty();
+  }
+
+  private Target targetIn(ClusterView view) {
+    return switch (RepairCalls.ask(database, new RepairRequest.GetStatus(), ticker)
+        .under(view.releases())) {
+      case RepairReply.Status _ -> Target.OURS;
+      case RepairReply.Failed(String reason) ->
+          throw new TransferException("the operator's own database sends no status: " + reason);
+      default -> Target.REFERENCE;
+    };
   }
 
   private RpcLink linkOf(Pass pass) throws MissedException {

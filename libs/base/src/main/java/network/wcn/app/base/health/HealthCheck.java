@@ -16,7 +16,6 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.Printable;
 import network.wcn.app.base.metrics.PrometheusText;
 import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.repair.RepairHistory;
 
 /**
  * The one list of what can need attention on a running server, the most urgent first. Each check is
@@ -83,14 +82,9 @@ public enum HealthCheck {
       Severity.WARNING,
       metric("wcn_node_repair_missed_rounds")
           .above(1)
-          .below(RepairHistory.MAX_MISSED_ROUNDS + 1)
           .presentedAs(
               "wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (%s)"),
-      "tombstone GC is waiting for {name}; start or replace that replica"),
-  REPLICA_GIVEN_UP(
-      Severity.WARNING,
-      metric("wcn_node_repair_missed_rounds").above(RepairHistory.MAX_MISSED_ROUNDS),
-      "tombstone GC has given up on {name}; start or replace that replica"),
+      "tombstone GC is waiting for {name}, and holds disk space until then; start that machine, or run wcn network replace or wcn network remove"),
   DISK_NEARLY_FULL(
       Severity.WARNING,
       metric("wcn_disk_available_space")
