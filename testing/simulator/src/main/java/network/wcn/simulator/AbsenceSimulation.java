@@ -97,7 +97,7 @@ public final class AbsenceSimulation {
     this.world = new World(seed, settings, World.Kind.WITH_ABSENCES, conditions);
     this.commands = new CommandWorkload(world);
     this.random = world.splitRandom();
-    this.history = new History(world.scenario);
+    this.history = new History(world);
     this.workload = new Workload(world, history);
     this.faults = new Faults(world);
     this.outages = new Outages(world, history);

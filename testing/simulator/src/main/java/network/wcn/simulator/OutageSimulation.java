@@ -79,7 +79,7 @@ public final class OutageSimulation {
     this.world = new World(seed, settings, World.Kind.WITH_OUTAGES, conditions);
     this.commands = new CommandWorkload(world);
     this.random = world.splitRandom();
-    this.history = new History(world.scenario);
+    this.history = new History(world);
     this.workload = new Workload(world, history);
     this.owner = new SimulatedOwner(world);
     this.faults = new Faults(world);

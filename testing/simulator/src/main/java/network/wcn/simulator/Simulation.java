@@ -44,7 +44,7 @@ public final class Simulation {
 
   private Simulation(long seed, SimulationSettings settings, Conditions conditions) {
     this.world = new World(seed, settings, World.Kind.PLAIN, conditions);
-    History history = new History(world.scenario);
+    History history = new History(world);
     this.workload = new Workload(world, history);
     this.owner = new SimulatedOwner(world);
     this.faults = new Faults(world);

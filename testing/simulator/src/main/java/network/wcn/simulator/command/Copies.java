@@ -115,13 +115,7 @@ final class Copies {
     Keyspace keyspace = view.primary();
     BackupCopy backup =
         BackupCopy.of(
-                keyspace,
-                SimulatedKeys.scope(world.settings),
-                Set.of(),
-                (slot, shard) ->
-                    world.operator(slot).database.gc.status().vouchedSeconds(view, shard),
-                /* mayLackTombstones= */ false,
-                world.clocks.unixSeconds())
+                keyspace, SimulatedKeys.scope(world.settings), Set.of(), world.clocks.unixSeconds())
             .orElseThrow();
     SimulatedDatabase restored = new SimulatedDatabase(world, /* runsReference= */ false);
     for (Map.Entry<Integer, ShardSet> source : backup.sources().entrySet()) {
@@ -133,7 +127,7 @@ final class Copies {
       restored.loadIgnoringSpace(
           records.stream()
               .flatMap(each ->
-                  backup.toStore(source.getKey(), each.key(), each.record()).stream()
+                  backup.toStore(each.key(), each.record()).stream()
                       .map(kept -> new SimulatedDatabase.ExportedRecord(each.key(), kept)))
               .toList());
     }
@@ -143,16 +137,15 @@ final class Copies {
   private static CompletableFuture<Answer> answer(
       World world, SimulatedStore store, Operation operation) {
     long nowMillis = world.clocks.unixNanos() / World.MILLI;
-    long nowSeconds = world.clocks.unixSeconds();
     StorageReads reads =
         new StorageReads(
             store, PageLimits.DEFAULT, () -> MissingShards.NONE, /* isOverdue= */ () -> false);
     StorageResponse response =
         switch (operation) {
-          case Operation.Read read -> reads.answerAt(read, Optional.empty(), nowMillis);
+          case Operation.Read read -> reads.answer(read, Optional.empty(), nowMillis);
           case Operation.ReadKey(var selection) ->
               KeyReads.answer(
-                  new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, nowSeconds),
+                  new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, nowMillis),
                   reads,
                   nowMillis);
           default ->

@@ -18,6 +18,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ContractMigration;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.simulator.workload.History;
 import network.wcn.simulator.world.SimulatedDatabase;
@@ -125,8 +126,7 @@ public final class Outages {
 
   /**
    * Lowers the history's expectations to what the disks selected by {@code countsDisk} hold, for
-   * each key where a replica has lost data. Does the same during a migration, which may copy a
-   * deleted value if one replica has purged the tombstone and another is not read.
+   * each key where a replica has lost data.
    */
   public void lowerExpectationsToDisks(IntPredicate countsDisk) {
     long afterCopySeconds = world.clocks.unixSeconds() + COPY_SECONDS;
@@ -138,26 +138,15 @@ public final class Outages {
             unpurged(
                 storedRecords(key, rebuildSources(replicaSets).stream().filter(countsDisk::test)),
                 afterCopySeconds));
-      } else if (mayMigrationUndoDelete(key, replicaSets, afterCopySeconds)) {
-        history.keepOnly(
-            key,
-            unpurged(
-                storedRecords(key, replicaSets.getFirst().slots().stream()), afterCopySeconds));
       }
     }
   }
 
-  private boolean mayMigrationUndoDelete(
-      RecordKey key, List<ReplicaSet> replicaSets, long afterCopySeconds) {
-    boolean isMigrating = replicaSets.size() > 1;
-    List<Integer> oldReplicas = replicaSets.getFirst().slots();
-    return isMigrating
-        && history.known(key).filter(known -> known.isLive(afterCopySeconds)).isEmpty()
-        && storedRecords(key, oldReplicas.stream()).count() < oldReplicas.size();
-  }
-
   private static List<StoredRecord> unpurged(Stream<StoredRecord> records, long unixSeconds) {
-    return records.filter(record -> record.header().isRemembered(unixSeconds)).toList();
+    return records
+        .filter(record ->
+            record.isLive(unixSeconds) || !Retention.isDayOld(record.header(), unixSeconds))
+        .toList();
   }
 
   private Stream<StoredRecord> storedRecords(RecordKey key, Stream<Integer> slots) {

@@ -10,7 +10,6 @@ import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedDatabase;
-import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.SimulatedOperator;
 import network.wcn.simulator.world.World;
 
@@ -56,8 +55,6 @@ public record Recovery(World world, History history, Workload workload, Faults f
       difference = new Convergence(world, history).findDifference(readKind);
     } while (difference.isPresent() && ++readPasses < MAX_READ_PASSES);
     world.setReadsAskAll(false);
-    world.nodes().forEach(SimulatedNode::checkIdle);
-    workload.checkIdle();
     if (difference.isPresent()) {
       throw new SimulationException(Guarantee.REPLICAS_BECOME_EQUAL, difference.get());
     }

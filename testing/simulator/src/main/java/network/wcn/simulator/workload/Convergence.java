@@ -6,9 +6,9 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedDatabase;
@@ -44,7 +44,7 @@ public final class Convergence {
   }
 
   private boolean isRepairedByReads(RecordKey key, Scenario.ReadKind readKind) {
-    if (world.scenario.isMixed()) {
+    if (history.isMixed()) {
       return history.isStrictInMixedNetwork(key.key());
     }
     return switch (readKind) {
@@ -56,17 +56,11 @@ public final class Convergence {
   private Optional<String> findDifference(RecordKey key, Scenario.ReadKind readKind) {
     SimulatedNode anyNode = world.operator(0).nodes.getFirst();
     List<Integer> replicas = anyNode.view().primaryReplicas(ShardId.of(key.key())).slots();
-    // A wrong clock can make a copy look like one from the reference. Reads then spread no deletes.
-    if (!world.scenario.isMixed()
-        && replicas.stream()
-            .anyMatch(slot -> world.operator(slot).database.origin().isRecent(nowUnixSeconds))) {
-      return Optional.empty();
-    }
     List<Object> states = new ArrayList<>();
     for (int replica : replicas) {
       states.add(comparableState(world.operator(replica).database, key, readKind));
     }
-    return states.stream().distinct().count() == 1 || awaitsRemoval(key, replicas)
+    return states.stream().distinct().count() == 1
         ? Optional.empty()
         : Optional.of(
             "Replicas "
@@ -79,34 +73,18 @@ public final class Convergence {
                 + states);
   }
 
-  /**
-   * Returns whether only a minority holds a value that became old within the last hour. Such a
-   * value is neither copied nor removed yet.
-   */
-  private boolean awaitsRemoval(RecordKey key, List<Integer> replicas) {
-    List<RecordHeader> values =
-        replicas.stream()
-            .flatMap(replica -> world.operator(replica).database.store.readHeader(key).stream())
-            .filter(header -> header.kind() == PayloadKind.VALUE)
-            .toList();
-    return !values.isEmpty()
-        && values.size() <= replicas.size() / 2
-        && values.stream().allMatch(header -> OldValues.isOldValue(header, nowUnixSeconds))
-        && values.stream()
-            .anyMatch(
-                header -> !OldValues.isPastTombstoneTtl(header.payloadVersion(), nowUnixSeconds));
-  }
-
   private Object comparableState(
       SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind) {
     Optional<StoredRecord> stored = database.store.read(key);
-    if (world.scenario.isMixed()) {
+    if (history.isMixed()) {
       return stored.flatMap(record -> LiveRecord.of(record, nowUnixSeconds));
     }
     Optional<RecordHeader> header =
         stored
             .map(StoredRecord::header)
-            .filter(h -> h.isRemembered(nowUnixSeconds + CLOCK_SKEW_SECONDS))
+            .filter(h ->
+                h.isLive(nowUnixSeconds + CLOCK_SKEW_SECONDS)
+                    || !Retention.isDayOld(h, nowUnixSeconds + CLOCK_SKEW_SECONDS))
             .map(h -> h.withoutExpiredPayload(nowUnixSeconds + CLOCK_SKEW_SECONDS));
     // Expirations and sizes do not depend on which of two values of one version a replica has.
     boolean comparesValues =

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
@@ -18,38 +17,35 @@ import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
-import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedKeys;
+import network.wcn.simulator.world.World;
 
 /**
  * Records what clients wrote and read, and checks every answer against that history.
  *
- * <p>A record has two registers, its value and its expiration. In an answer, each must come from a
- * write that was sent. Neither may be older than what was <i>known</i> when the read began:
- * acknowledged, or returned by a completed read.
+ * <p>An answer must show a state of the {@link RecordHistory}, and none below what was <i>known</i>
+ * when the read began: acknowledged, or returned by a completed read.
  *
- * <p>In a mixed network, some replicas keep a single version for both registers. Freshness is then
- * checked only for single-record reads of <i>strict</i> keys, whose expiration never changes. Any
- * other read may return any value that was written.
+ * <p>In compatible mode, a TTL change can give a stale value the latest version. Freshness is then
+ * checked only for <i>strict</i> keys, whose expiration never changes. Any other read may return
+ * any value that was written.
  *
  * <p>A TTL change that began when its record was certainly deleted or expired counts as no write at
  * all. So it must not revive a record that was read as expired.
  */
 public final class History {
-  private final boolean isMixed;
+  /** The maximum error of a majority's clocks. */
+  private static final long CLOCK_ERROR_SECONDS = 1;
 
-  /** The maximum error of the clocks that decide what has expired. */
-  private final long clockErrorSeconds;
+  private final boolean isMixed;
 
   private final Map<RecordKey, RecordHistory> byKey = new TreeMap<>(RecordOrder.INSTANCE);
 
-  public History(Scenario scenario) {
-    this.isMixed = scenario.isMixed();
-    this.clockErrorSeconds = scenario.hasWrongClocks() ? Retention.LEEWAY_SECONDS : 1;
+  public History(World world) {
+    this.isMixed = !world.chain.isFinalized();
   }
 
   /**
@@ -58,18 +54,11 @@ public final class History {
    * @param from first second, inclusive
    * @param to last second, inclusive
    */
-  record Window(long from, long to) {
-    /**
-     * Returns whether {@code record} matches {@code wanted} at the start or the end of this window.
-     */
-    boolean mayMatch(StoredRecord record, Predicate<Optional<LiveRecord>> wanted) {
-      return wanted.test(LiveRecord.of(record, from)) || wanted.test(LiveRecord.of(record, to));
-    }
-  }
+  record Window(long from, long to) {}
 
   /** Returns the window of an operation, widened by the clock error. */
   Window window(long beganSeconds, long endedSeconds) {
-    return new Window(beganSeconds - clockErrorSeconds, endedSeconds + clockErrorSeconds);
+    return new Window(beganSeconds - CLOCK_ERROR_SECONDS, endedSeconds + CLOCK_ERROR_SECONDS);
   }
 
   private RecordHistory historyOf(RecordKey key) {
@@ -97,11 +86,12 @@ public final class History {
   ExpectedAnswer begin(Operation operation, long nowSeconds) {
     if (operation instanceof Operation.Write write && write.incoming().isPresent()) {
       RecordHistory recordHistory = historyOf(write.recordKey());
-      Window begin = window(nowSeconds, nowSeconds);
-      if (write instanceof Operation.SetExp && isStrict(write.recordKey())) {
-        recordHistory.issueIfLive(write.incoming().get(), begin);
+      StoredRecord incoming = write.incoming().get();
+      if (write instanceof Operation.SetExp) {
+        recordHistory.issueTtlChange(
+            incoming.header(), known(write.recordKey()), window(nowSeconds, nowSeconds));
       } else {
-        recordHistory.issue(write.incoming().get(), begin.to());
+        recordHistory.issue(incoming);
       }
     }
     return new ExpectedAnswer(this, operation, nowSeconds);
@@ -113,8 +103,11 @@ public final class History {
    */
   void onAcknowledged(Operation.Write write, Optional<StoredRecord> knownBefore, Window window) {
     RecordHistory recordHistory = historyOf(write.recordKey());
-    if (!(write instanceof Operation.SetExp) || !recordHistory.mayBeDead(knownBefore, window)) {
+    if (!(write instanceof Operation.SetExp)) {
       write.incoming().ifPresent(recordHistory::acknowledge);
+    } else if (!recordHistory.mayBeDead(knownBefore, window)) {
+      recordHistory.acknowledgeTtlChange(
+          write.incoming().orElseThrow().header(), knownBefore.orElseThrow());
     }
   }
 
@@ -160,26 +153,19 @@ public final class History {
   void checkRead(
       RecordKey key, Optional<StoredRecord> known, Optional<LiveRecord> seen, Window window) {
     RecordHistory recordHistory = historyOf(key);
-    if (seen.isEmpty()) {
-      if (!isStrict(key) || recordHistory.mayBeDead(known, window)) {
-        return;
-      }
-    } else {
-      recordHistory.issueIfRaisedByVote(seen.get(), known);
-      Optional<StoredRecord> matchingRecord =
-          recordHistory.findMatchingRecord(seen.get(), known, isStrict(key), window);
-      if (matchingRecord.isPresent()) {
-        // Reads are monotonic, so the registers that were read count as acknowledged.
-        recordHistory.acknowledge(matchingRecord.get());
-        return;
-      }
+    Optional<StoredRecord> state =
+        seen.flatMap(live ->
+            isMixed
+                ? recordHistory.stateWithContentOf(live, known)
+                : recordHistory.stateOf(live, known, window));
+    // Reads are monotonic, so the state that was read counts as acknowledged.
+    state.ifPresent(recordHistory::acknowledge);
+    boolean wasNeverWritten = seen.filter(live -> !recordHistory.wasWritten(live)).isPresent();
+    if (state.isPresent()
+        || (seen.isEmpty() && recordHistory.mayBeDead(known, window))
+        || (!isStrict(key) && !wasNeverWritten)) {
+      return;
     }
-    boolean wasNeverWritten =
-        seen.isPresent()
-            && !recordHistory.isRevived(seen.get())
-            && recordHistory
-                .findMatchingRecord(seen.get(), known, /* strict= */ false, window)
-                .isEmpty();
     Guarantee broken =
         wasNeverWritten
             ? Guarantee.ANSWERS_ARE_VALID
@@ -202,10 +188,13 @@ public final class History {
   /** Fails unless {@code seen} is the expiration of a record that a read may find. */
   void checkExpiration(
       RecordKey key, Optional<StoredRecord> known, Optional<Expiration> seen, Window window) {
+    RecordHistory recordHistory = historyOf(key);
     boolean possible =
-        seen.isEmpty()
-            ? !isStrict(key) || historyOf(key).mayBeDead(known, window)
-            : historyOf(key).mayExpire(seen.get(), known, isStrict(key), window);
+        seen.map(expiration ->
+                isStrict(key)
+                    ? recordHistory.mayExpire(expiration, known, window)
+                    : recordHistory.hasHad(expiration))
+            .orElseGet(() -> recordHistory.mayBeDead(known, window));
     if (!possible) {
       throw new SimulationException(
           violatedGuarantee(seen.isPresent(), known, window),
@@ -260,31 +249,14 @@ public final class History {
           !page.hasNext() || (last != null && FieldOrder.INSTANCE.compare(field, last) <= 0);
       if (isAfterCursor && isWithinPage) {
         Optional<LiveRecord> seen = Optional.ofNullable(entries.get(field));
-        checkField(scan.mapKey().field(field), known, seen, window);
+        checkRead(
+            scan.mapKey().field(field), known.getOrDefault(field, Optional.empty()), seen, window);
       }
     }
   }
 
-  private void checkField(
-      RecordKey.Field key,
-      Map<Bytes, Optional<StoredRecord>> known,
-      Optional<LiveRecord> seen,
-      Window window) {
-    Optional<StoredRecord> knownAtStart = known.getOrDefault(key.field(), Optional.empty());
-    if (isMixed) {
-      if (seen.isPresent()
-          && historyOf(key)
-              .findMatchingRecord(seen.get(), Optional.empty(), /* strict= */ false, window)
-              .isEmpty()) {
-        throw new SimulationException(
-            Guarantee.ANSWERS_ARE_VALID, "a page shows " + seen + " at " + key + ": never written");
-      }
-      if (seen.isPresent() && isStrict(key) && !historyOf(key).mayBeLive(knownAtStart, window)) {
-        throw new SimulationException(
-            Guarantee.DELETED_STAYS_DELETED, "a page shows " + seen + " at " + key + ": deleted");
-      }
-    } else {
-      checkRead(key, knownAtStart, seen, window);
-    }
+  /** Returns whether the network has begun in compatible mode. */
+  boolean isMixed() {
+    return isMixed;
   }
 }

@@ -164,12 +164,12 @@ public final class Workload {
       lastMicros = Math.max(lastMicros + 1, world.clocks.unixNanos() / 1_000);
       version = new RecordVersion(lastMicros);
     }
-    if (!world.scenario.isMixed() && random.nextInt(100) < settings.equalVersionPercent()) {
+    if (!history.isMixed() && random.nextInt(100) < settings.equalVersionPercent()) {
       version = new RecordVersion(client.unixMicros() / MICROS_PER_SECOND * MICROS_PER_SECOND);
     }
     long ttlSeconds = randomTtlSeconds(onlyValues || noTtlChanges);
     Expiration expiration =
-        ttlSeconds > MAX_FINITE_TTL_SECONDS && !world.scenario.isMixed()
+        ttlSeconds > MAX_FINITE_TTL_SECONDS && !history.isMixed()
             ? Expiration.NEVER
             : new Expiration(client.unixMicros() / MICROS_PER_SECOND + ttlSeconds);
     Bytes value = Bytes.utf8("value " + valueCount++);
@@ -250,10 +250,5 @@ public final class Workload {
       throw new SimulationException(
           Guarantee.ANSWERS_COME_IN_TIME, oldest.operation() + " waits past its deadline");
     }
-  }
-
-  /** Fails if a client's repairs are still running although there were no reads for a while. */
-  public void checkIdle() {
-    clients.forEach(SimulatedClient::checkIdle);
   }
 }

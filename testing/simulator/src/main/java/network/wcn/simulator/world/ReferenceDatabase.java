@@ -11,7 +11,6 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -33,12 +32,12 @@ final class ReferenceDatabase {
   private ReferenceDatabase() {}
 
   /** The reference's counterpart of our {@code ReplicaHandler}. */
-  static ReplicaStep handle(StorageRequest message, StorageReads reads, long nowUnixSeconds) {
+  static ReplicaStep handle(StorageRequest message, StorageReads reads, long nowUnixMillis) {
     return switch (message.operation()) {
       case Operation.Read read when !message.isExtension() ->
           new ReplicaStep.Respond(
               new StorageReads(reads.records(), UNLIMITED, reads.missing(), reads.isOverdue())
-                  .answer(read, Optional.empty(), nowUnixSeconds));
+                  .answer(read, Optional.empty(), nowUnixMillis));
       case Operation.Write write ->
           write
               .incoming()
@@ -46,10 +45,12 @@ final class ReferenceDatabase {
                   new ReplicaStep.Commit(
                       new ReplicaRequest.Write(write, /* allowsLongLifetime= */ true),
                       write.recordKey(),
-                      write instanceof Operation.Del ? imported(record, nowUnixSeconds) : record))
+                      write instanceof Operation.Del
+                          ? imported(record, nowUnixMillis / 1_000)
+                          : record))
               .orElse(new ReplicaStep.Respond(StorageResponse.of(Answer.Done.INSTANCE)));
       case Operation.Read _, Operation.Extension _ ->
-          new ReplicaStep.Respond(ReplicaMessages.NOT_UNDERSTOOD);
+          new ReplicaStep.Respond(StorageResponse.of(new Answer.Expires(Optional.empty())));
     };
   }
 

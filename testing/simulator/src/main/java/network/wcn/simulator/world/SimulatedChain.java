@@ -110,11 +110,10 @@ public final class SimulatedChain {
     this.migrationConcurrency = List.of(0, 1, 10).get(world.splitConditionRandom().nextInt(3));
     boolean isFinalizedLater =
         world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
-    if (world.conditions.runsCommands() && !world.scenario.isMixed()) {
-      this.flags = isFinalizedLater ? 0 : FINALIZED;
-    } else if (world.kind == World.Kind.WITH_OUTAGES) {
-      this.flags = FINALIZED; // Until then, a read may need every replica.
-    }
+    this.flags =
+        world.scenario.isMixed() || (world.conditions.runsCommands() && isFinalizedLater)
+            ? 0
+            : FINALIZED;
     List<OperatorEntry> members =
         IntStream.range(0, Math.min(INITIAL_OPERATORS, world.settings.operators()))
             .mapToObj(SimulatedChain::entry)

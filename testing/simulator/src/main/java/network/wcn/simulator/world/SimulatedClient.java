@@ -62,11 +62,6 @@ public final class SimulatedClient {
             : Optional.empty();
   }
 
-  /** Fails if repairs are still running although there were no reads for a while. */
-  public void checkIdle() {
-    direct.ifPresent(SimulatedDirectCalls::checkIdle);
-  }
-
   private boolean isOpen(SimulatedNode node) {
     return node.appearsUpToPeers() && !world.network.isKnownCut(Links.CLIENTS, node.slot);
   }

@@ -1,13 +1,11 @@
 package network.wcn.simulator.world;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -23,7 +21,7 @@ import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.GcCutoff;
-import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
@@ -45,10 +43,8 @@ import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
-import network.wcn.domain.replication.paxos.LocalKeyDecision;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
-import network.wcn.domain.switching.CopyProgress;
 import network.wcn.domain.transfer.TransferRecord;
 import network.wcn.domain.verified.SignatureCheck;
 
@@ -75,12 +71,8 @@ public final class SimulatedDatabase {
   private final List<Runnable> waitingForSync = new ArrayList<>();
   private final List<Guarded> undecided = new ArrayList<>();
 
-  /** The keys with an update that waits for the next sync. Used only if a key has one replica. */
-  private final Set<MapKey> pendingUpdates = new HashSet<>();
-
   private Optional<TransferRecord> transferRecord = Optional.empty();
   private Replica replica = Replica.lacking(MissingShards.NONE);
-  private ReferenceOrigin origin = ReferenceOrigin.NONE;
   private DirectoryIdentity identity;
   private DatabaseInstance instance;
   private boolean isUp = true;
@@ -111,28 +103,19 @@ public final class SimulatedDatabase {
                 pageEntries, PAGE_BYTES, pageEntries, PageLimits.DEFAULT.maxWholeEntries()),
             () -> replica.unreadableShards(),
             /* isOverdue= */ () -> false,
-            this::origin,
             () -> gc.status().gcHorizonSeconds());
-    this.handler =
-        new ReplicaHandler(reads, () -> replica.missing(), store.summaries, this::gcUnixSeconds);
+    this.handler = new ReplicaHandler(reads, () -> replica.missing(), this::gcUnixSeconds);
     this.identity = DirectoryIdentity.adopted(clock.unixSeconds());
     this.instance = new DatabaseInstance(world.nextRunId(), identity, new IdentityFile());
     updateOwnershipStatus();
-  }
-
-  public ReferenceOrigin origin() {
-    origin = origin.copiedNoLaterThan(clock.unixSeconds());
-    return origin;
   }
 
   /** Replaces a database of the reference with ours, which inherits only its live records. */
   public void switchFromReference() {
     sync();
     compact();
-    long now = clock.unixSeconds();
     runsReference = false;
     replica = replica.on(new ReplicaEvent.Imported());
-    origin = new CopyProgress(CopyProgress.Phase.COMPLETE, ShardId.COUNT, now).origin();
     gc.startInNewDirectory();
     world.wakeRepairs();
   }
@@ -169,7 +152,6 @@ public final class SimulatedDatabase {
   void reassign(ShardChange change) {
     if (!runsReference) {
       replica = replica.on(new ReplicaEvent.Reassigned(change, clock.unixMicros()));
-      origin = origin.after(change, clock.unixSeconds());
     }
     if (change.deletesRecords()) {
       delete(key -> change.shards().contains(ShardId.of(key.key())));
@@ -264,7 +246,6 @@ public final class SimulatedDatabase {
     store.crash();
     undecided.clear();
     waitingForSync.clear();
-    pendingUpdates.clear();
   }
 
   public void restart() {
@@ -279,10 +260,9 @@ public final class SimulatedDatabase {
     isUp = true;
   }
 
-  /** Records that data is copied from other operators, which may have purged more tombstones. */
+  /** Records that data is copied from other operators. */
   void recordCopy() {
     copiedAtNanos = world.nowNanos();
-    gc.onShardsCopied();
   }
 
   DatabaseGc.Health health() {
@@ -325,7 +305,7 @@ public final class SimulatedDatabase {
         .ifPresent(version -> replica = replica.on(new ReplicaEvent.RequestReceived(version)));
     execute(
         runsReference
-            ? ReferenceDatabase.handle(request, handler.reads(), clock.unixSeconds())
+            ? ReferenceDatabase.handle(request, handler.reads(), unixMillis())
             : handler.handle(request, unixMillis()),
         answer);
   }
@@ -340,11 +320,6 @@ public final class SimulatedDatabase {
       case ReplicaStep.CheckSignature check ->
           execute(check.next(SIGNATURES.mayStore(check.key(), check.record())), answer);
       case ReplicaStep.Respond(var response) -> answer.accept(response);
-      case ReplicaStep.ReadKey(var request, var reads)
-          when pendingUpdates.contains(request.selection().key()) -> {
-        QueuedKeyRead queued = new QueuedKeyRead(request, reads, unixMillis());
-        decideInNextBatch(queued, answer);
-      }
       case ReplicaStep.Read read ->
           answer.accept(read.answer(store, /* isOverdue= */ () -> false, unixMillis()));
       case ReplicaStep.ScanKeys scan ->
@@ -356,15 +331,8 @@ public final class SimulatedDatabase {
           answer.accept(StorageResponse.of(Refusal.diskFull()));
         }
       }
-      case ReplicaStep.CommitGuarded(var request, LocalKeyDecision update) -> {
-        pendingUpdates.add(update.request().selection().key());
-        decideInNextBatch(update, response -> answer.accept(responseTo(request, response)));
-      }
       case ReplicaStep.CommitGuarded(var request, var write) ->
-          decideInNextBatch(
-              write,
-              response ->
-                  answer.accept(responseTo(request, write.onceStored(response, unixMillis()))));
+          decideInNextBatch(write, response -> answer.accept(responseTo(request, response)));
     }
   }
 
@@ -456,7 +424,6 @@ public final class SimulatedDatabase {
     store.sync();
     List<Runnable> synced = List.copyOf(waitingForSync);
     waitingForSync.clear();
-    pendingUpdates.clear();
     synced.forEach(Runnable::run);
   }
 
@@ -512,8 +479,8 @@ public final class SimulatedDatabase {
 
   /**
    * Deletes the records whose keys match {@code filter}. A real database of the reference cannot do
-   * that. For such a database, the simulation deletes only the old values (see {@link OldValues}),
-   * because a later copy could otherwise bring deleted records back.
+   * that. For such a database, the simulation deletes only the values that are a day old, because a
+   * later copy could otherwise bring deleted records back.
    */
   public void delete(Predicate<RecordKey> filter) {
     sync();
@@ -523,7 +490,8 @@ public final class SimulatedDatabase {
   private boolean holdsOldValue(RecordKey key) {
     return store
         .readHeader(key)
-        .filter(header -> OldValues.isOldValue(header, clock.unixSeconds()))
+        .filter(header ->
+            header.kind() == PayloadKind.VALUE && Retention.isDayOld(header, clock.unixSeconds()))
         .isPresent();
   }
 

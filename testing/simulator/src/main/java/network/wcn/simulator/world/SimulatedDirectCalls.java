@@ -8,7 +8,7 @@ import network.wcn.domain.direct.DirectRouting;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.coordination.Coordination;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.routing.OperatorRoute;
 
 /**
@@ -21,7 +21,6 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
 
   private final World world;
   private final SplittableRandom random;
-  private final SimulatedRepairBudget repairs;
   private final DirectRouting routing;
   private final SimulatedRoutes routes;
 
@@ -39,8 +38,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
 
   SimulatedDirectCalls(World world, SplittableRandom random) {
     this.world = world;
-    this.repairs = new SimulatedRepairBudget(world);
-    this.routing = new DirectRouting(repairs);
+    this.routing = new DirectRouting();
     this.random = random;
     this.routes = new SimulatedRoutes(world, Optional.empty());
     this.operationsPerView = random.nextInt(3) == 0 ? 200 : 3;
@@ -81,7 +79,7 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
         .map(context ->
             new SimulatedCoordination(
                 world,
-                Coordination.of(operation, world.readsAskAll() ? context.forRepair() : context),
+                Coordinations.of(operation, world.readsAskAll() ? context.forRepair() : context),
                 world.untoldWrites::onNeverTold,
                 (slot, request, whenEnded) -> {
                   DirectRequest direct =
@@ -126,9 +124,5 @@ final class SimulatedDirectCalls implements DirectRouting.Replicas<SimulatedConn
   private void onWelcome(SimulatedNode node, long unixNanos, long sentNanos) {
     hasNetworkTime |=
         routing.onTime(SimulatedChain.id(node.slot), unixNanos, sentNanos, world.nowNanos());
-  }
-
-  void checkIdle() {
-    repairs.checkIdle("a client");
   }
 }

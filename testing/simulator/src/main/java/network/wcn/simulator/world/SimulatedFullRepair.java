@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.DatabaseGc;
@@ -159,28 +159,28 @@ final class SimulatedFullRepair {
       Duration pause = current.onStep(running, step, STEP_DURATION, now, world.nowNanos());
       Runnable scheduleNext =
           () -> world.after(STEP_DURATION.plus(pause).toNanos(), this::runNextStep);
-      if (step instanceof RepairSession.Step.Voting(var reads)) {
-        vote(running, reads, scheduleNext);
+      if (step instanceof RepairSession.Step.Voting voting) {
+        vote(running, voting, scheduleNext);
       } else {
         scheduleNext.run();
       }
     }
   }
 
-  private void vote(RepairSession session, List<Operation.Get> reads, Runnable then) {
+  private void vote(RepairSession session, RepairSession.Step.Voting voting, Runnable then) {
+    List<RecordKey> keys = voting.keys();
     SortedMap<Integer, StorageResponse> responses = new TreeMap<>();
-    for (int i = 0; i < reads.size(); i++) {
+    for (int i = 0; i < keys.size(); i++) {
       int index = i;
       Consumer<StorageResponse> answer =
           response -> {
-            if (responses.putIfAbsent(index, response) == null
-                && responses.size() == reads.size()) {
+            if (responses.putIfAbsent(index, response) == null && responses.size() == keys.size()) {
               RepairSession.Step _ =
                   finishStep(session, session.onVotes(List.copyOf(responses.values())));
               then.run();
             }
           };
-      node.repair(reads.get(i), answer);
+      node.vote(keys.get(i), voting, answer);
       world.after(
           2 * SimulatedNode.DEADLINE_NANOS,
           () -> answer.accept(StorageResponse.of(Refusal.network("the node has crashed"))));

@@ -12,7 +12,6 @@ import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairScan;
-import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.replication.listing.KeyScan;
 
 /** The part of a simulated database that serves full repair and determines the GC horizon. */
@@ -86,17 +85,8 @@ public final class SimulatedGc {
     long now = database.clock.unixSeconds();
     newestWriteSeconds = GcClock.newestWrite(newestWriteSeconds, written, now);
     long uptimeSeconds = (database.monotonicNanos() - startNanos) / World.SECOND;
-    GcCutoff cutoff = gc.tick(uptimeSeconds, now, newestWriteSeconds, database.health());
-    ReferenceOrigin origin = database.origin();
-    if (!gc.renewed(origin, now).equals(origin)) {
-      database.reassign(new ShardChange(ShardChange.Kind.FROM_REFERENCE, origin.shards()));
-    }
-    gc.noteOrigin(database.origin(), now);
-    return cutoff;
-  }
-
-  void onShardsCopied() {
-    gc.onShardsCopied(database.clock.unixSeconds());
+    return gc.tick(
+        uptimeSeconds, now, newestWriteSeconds, database.health(), world.chain.isFinalized());
   }
 
   public RepairReply.Status status() {

@@ -1,7 +1,6 @@
 package network.wcn.simulator.world;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +19,6 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.FirstWrites;
@@ -308,7 +306,6 @@ final class SimulatedMigrations {
   private final class Copy {
     private final MigrationEffect.Copy effect;
     private final Attempt attempt;
-    private final Map<ShardCopy.Pass, RepairReply> statuses;
     private final ShardCopy copy;
     private final Iterator<ShardCopy.Pass> passes;
     private boolean hasStoredAll = true;
@@ -316,22 +313,15 @@ final class SimulatedMigrations {
     Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
       this.attempt = effect.attempt();
-      this.statuses = statusesOf(attempt);
-      long now = node.clock.unixSeconds();
       this.copy =
-          node.database().gc.supportsFullRepair()
-              ? ShardCopy.of(attempt, statuses, node.view(), now)
-              : new ShardCopy(attempt, Map.of(), now);
-      if (copy.mayLackTombstones()) {
-        reportReferenceOrigin(attempt.shards());
-      }
+          new ShardCopy(attempt, node.view().releases().isNative(), node.clock.unixSeconds());
       this.passes = copy.passes().iterator();
     }
 
     void next() {
       if (passes.hasNext()) {
         runLater(/* maxMillis= */ 100, () -> read(passes.next()));
-      } else if (hasStoredAll) {
+      } else if (hasStoredAll && copy.problem().isEmpty()) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"
                 .formatted(
@@ -347,13 +337,10 @@ final class SimulatedMigrations {
 
     private void read(ShardCopy.Pass pass) {
       int slot = pass.source().orElse(node.slot);
-      boolean lacksStatus = ShardCopy.reads(attempt).contains(pass) && !statuses.containsKey(pass);
       if (pass instanceof ShardCopy.Pass.Copy) {
         Optional<Refusal> refusal =
-            lacksStatus
-                ? Optional.of(Refusal.network("away"))
-                : refusalOfExport(
-                    slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
+            refusalOfExport(
+                slot, attempt.shards(), effect.keyspaceVersion(), copy.allowsIncomplete(pass));
         if (refusal.isPresent()) {
           TransferSchedule.FailureKind failureKind = TransferSchedule.FailureKind.of(refusal.get());
           driver.copyFailed(effect, slot, refusal.toString(), failureKind, node.clock.unixNanos());
@@ -368,8 +355,7 @@ final class SimulatedMigrations {
               node.clock.unixNanos());
           return;
         }
-      } else if (lacksStatus
-          || !node.mayUseDatabase()
+      } else if (!node.mayUseDatabase()
           || (pass instanceof ShardCopy.Pass.Vote
               && node.database().lacksAnyOf(attempt.shards()))) {
         driver.copyPostponed(effect);
@@ -406,23 +392,6 @@ final class SimulatedMigrations {
         driver.copyPostponed(effect);
       }
     }
-  }
-
-  /** Returns the statuses of the replicas that a copy reads, except those that do not answer. */
-  private Map<ShardCopy.Pass, RepairReply> statusesOf(Attempt attempt) {
-    Map<ShardCopy.Pass, RepairReply> statuses = new HashMap<>();
-    for (ShardCopy.Pass read : ShardCopy.reads(attempt)) {
-      int slot = read.source().orElse(node.slot);
-      Optional<SimulatedNode> sourceNode = slot == node.slot ? Optional.of(node) : nodeOf(slot);
-      sourceNode
-          .filter(SimulatedNode::mayUseDatabase)
-          .ifPresent(other -> statuses.put(read, other.database().gc.statusReply()));
-    }
-    return statuses;
-  }
-
-  private void reportReferenceOrigin(ShardSet shards) {
-    node.database().reassign(new ShardChange(ShardChange.Kind.FROM_REFERENCE, shards));
   }
 
   /** Returns the refusal of an operator to export some shards, or empty if it agrees. */

@@ -26,9 +26,11 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairSession;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replication.ReplicaReply;
@@ -37,6 +39,7 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.PeerClocks;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.replication.quorum.NearestRead;
 import network.wcn.domain.transfer.ViewEvidence;
 
@@ -59,7 +62,6 @@ public final class SimulatedNode {
   private final PeerClocks peerClocks = new PeerClocks();
   private final Optional<SimulatedMigrations> migrations;
   private SimulatedRoutes routes;
-  private SimulatedRepairBudget repairs;
   private SimulatedHints hints;
   private SimulatedReports reports;
   private SimulatedDatabase database;
@@ -96,7 +98,6 @@ public final class SimulatedNode {
     this.slot = slot;
     this.peer = SimulatedChain.peer(slot, nodeIndex);
     this.database = operator.database;
-    this.repairs = new SimulatedRepairBudget(world);
     this.hints = new SimulatedHints(world);
     this.reports = new SimulatedReports(world, this);
     this.routes = new SimulatedRoutes(world, Optional.of(this));
@@ -228,7 +229,6 @@ public final class SimulatedNode {
     if (isUp) {
       isUp = false;
       lease = Optional.empty();
-      repairs = new SimulatedRepairBudget(world);
       hints = new SimulatedHints(world);
       world.untoldWrites.onCrash(reports.missedWrites);
       reports = new SimulatedReports(world, this);
@@ -501,7 +501,7 @@ public final class SimulatedNode {
     if (isClockWrong()) {
       answer.accept(StorageResponse.of(Refusal.network("the node's clock is wrong")));
     } else {
-      run(read, Coordination.ofRepair(read, context(read)), answer);
+      run(read, Coordinations.ofRepair(read, context(read)), answer);
     }
   }
 
@@ -520,7 +520,7 @@ public final class SimulatedNode {
             isCaughtUp,
             other -> routes.operator(other).isReachable());
     if (NearestRead.appliesTo(read) && route == NearestRead.LOCAL && !database.isSuspended()) {
-      run(read, Coordination.ofNearest(read, slot, context(read), view), answer);
+      run(read, Coordinations.ofNearest(read, slot, context(read), view), answer);
     }
   }
 
@@ -532,7 +532,7 @@ public final class SimulatedNode {
     CoordinationContext context = context(read);
     run(
         read,
-        Coordination.ofNearest(read, context.plan().order().getFirst(), context, view),
+        Coordinations.ofNearest(read, context.plan().order().getFirst(), context, view),
         answer);
   }
 
@@ -552,7 +552,7 @@ public final class SimulatedNode {
   public void convert(MapKey map) {
     Operation read = new Operation.Get(MapTtl.noteOf(map));
     if (isUp() && !isClockWrong() && view.releases().isNative()) {
-      run(read, Coordination.of(read, context(read), view), _ -> {});
+      run(read, Coordinations.of(read, context(read), view), _ -> {});
     }
   }
 
@@ -560,13 +560,13 @@ public final class SimulatedNode {
   void purge(MapKey map) {
     Operation read = new Operation.ReadKey(KeySelection.of(map));
     if (!isClockWrong() && view.primaryReplicas(ShardId.of(map.key())).contains(slot)) {
-      run(read, Coordination.ofPurge(map, world.nowNanos(), context(read)), _ -> {});
+      run(read, Coordinations.ofPurge(map, context(read)), _ -> {});
     }
   }
 
   private void coordinate(
       Operation operation, CoordinationContext context, Consumer<StorageResponse> answer) {
-    run(operation, Coordination.of(operation, context, view), answer);
+    run(operation, Coordinations.of(operation, context, view), answer);
   }
 
   private void run(
@@ -612,12 +612,15 @@ public final class SimulatedNode {
   }
 
   private CoordinationContext context(Operation operation) {
-    return CoordinationContext.of(
-        view, operation, clock.unixNanos(), routes, () -> ++readCount, repairs);
+    return CoordinationContext.of(view, operation, clock.unixNanos(), routes, () -> ++readCount);
   }
 
-  /** Fails if repairs are still running although there were no reads for a while. */
-  public void checkIdle() {
-    repairs.checkIdle("node " + slot);
+  /** Runs a full repair's vote on a record. */
+  void vote(RecordKey key, RepairSession.Step.Voting voting, Consumer<StorageResponse> answer) {
+    Operation read = new Operation.Get(key);
+    run(
+        read,
+        Coordinations.ofVote(key, voting.slot(), voting.beganSeconds(), context(read)),
+        answer);
   }
 }

@@ -50,7 +50,7 @@ final class SimulatedPurges {
   private void purgeAfter(Optional<Bytes> cursor, SimulatedNode node) {
     ReplicaMetadata.OfFields due =
         operator.database.scan(PurgeList.dueAt(node.clock.unixSeconds(), cursor));
-    due.names().forEach(name -> node.purge(PurgeList.mapOf(name)));
+    due.fields().forEach(entry -> node.purge(PurgeList.mapOf(entry.name())));
     if (due.resumeAfter().isPresent()) {
       purgeAfter(due.resumeAfter(), node);
     }

@@ -47,7 +47,6 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
-  final FieldSummaries summaries = new FieldSummaries(/* segmentFields= */ 2);
   Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
@@ -87,7 +86,6 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     } else {
       mergeAsEngine(batch, newest);
     }
-    batch.forEach(write -> summaries.onStored(write.key, write.incoming.header()));
     if (batch.size() > writes.size()) {
       whenPurgeIsListed.run();
     }
@@ -145,7 +143,6 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   void crash() {
-    summaries.clear();
     unsynced.clear();
     highestVersions = new HighestVersions();
     writesSinceStart = 0;
