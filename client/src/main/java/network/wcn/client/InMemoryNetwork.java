@@ -298,7 +298,9 @@ public final class InMemoryNetwork {
     public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
       if (method.equals(StorageMethod.GET_TIME)) {
         // Clients have the network's own clock, so there is nothing to correct.
-        outcome.answered(TimeCodec.encode(OptionalLong.empty(), maxTtl, hasAtomicKeys));
+        outcome.answered(
+            TimeCodec.encode(
+                OptionalLong.empty(), maxTtl, hasAtomicKeys, /* hasOneReplica= */ false));
         return;
       }
       serve(StorageCodec.decodeRequest(method, request).operation(), outcome);

@@ -156,6 +156,19 @@ public final class Records {
   }
 
   /**
+   * Returns whether the network is known to be one machine, where a {@link #series} saves time.
+   * Never blocks.
+   */
+  public boolean hasOneReplica() {
+    return operations.clock().hasOneReplica();
+  }
+
+  /** Returns an empty series of updates, which can be used many times. */
+  public UpdateSeries series() {
+    return new UpdateSeries(operations.orderedUpdates());
+  }
+
+  /**
    * Returns a page of the keys that begin with {@code prefix}, in no particular order. A key that
    * exists during the whole listing is on exactly one page, and one that was deleted before is on
    * none.

@@ -71,11 +71,6 @@ public record GatewaySettings(
                 "whether to run `RENAME`, and transactions on several keys, non-atomically"),
             /* separatesTypes= */ false,
             in.optional(
-                "GATEWAY_LINEARIZABLE_STRINGS",
-                SettingType.FLAG,
-                "false",
-                "whether plain `GET` and `SET` are atomic steps too, which ignore clocks and replace a hash, but cost more"),
-            in.optional(
                 "GATEWAY_NEAREST_READS",
                 SettingType.FLAG,
                 "false",
@@ -84,8 +79,8 @@ public record GatewaySettings(
         in.optional(
             "GATEWAY_MAX_PARALLEL_COMMANDS",
             SettingType.integer(1, 1024),
-            "128",
-            "maximum concurrent commands per connection; 1 preserves the order across keys");
+            "1",
+            "how many commands of a connection may run at once; above 1, commands on different keys can take effect out of order");
     ConnectionLimits limits =
         in.optional(
                 "GATEWAY_MAX_BUFFER_BYTES",

@@ -45,6 +45,12 @@ public final class KeyDraft {
   private Optional<KeyChange.Edit> singleEdit = Optional.empty();
   private long fieldValueBytes;
 
+  /** Whether a function has asked for any part of the key. */
+  private boolean isUsed;
+
+  /** Whether the key was replaced before that, so that nothing depends on what it held. */
+  private boolean isBlind;
+
   /**
    * An update to send.
    *
@@ -72,6 +78,7 @@ public final class KeyDraft {
 
   /** Returns the single record with this key, which is not part of the map. */
   public RecordDraft single() {
+    isUsed = true;
     return new RecordDraft(
         this,
         new RecordKey.Single(reads.key().namespace(), reads.key().key()),
@@ -79,6 +86,7 @@ public final class KeyDraft {
   }
 
   public MapDraft map() {
+    isUsed = true;
     return map;
   }
 
@@ -87,8 +95,30 @@ public final class KeyDraft {
    * plain write that has failed could still take effect.
    */
   public void delete() {
-    map.delete();
+    map().delete();
     singleEdit = Optional.of(new KeyChange.Delete(/* cancelsFailedWrites= */ true));
+  }
+
+  /** Deletes the map, and stores the single record. An update that begins so needs no read. */
+  public void replace(Bytes value, Expiration expiration) {
+    boolean isFirstUse = !isUsed;
+    map().delete();
+    single().set(value, expiration);
+    isBlind |= isFirstUse;
+  }
+
+  /**
+   * Returns a number that changes with every write or expiry of any part of the key. Deletes show
+   * in it for {@link MapSummary#MEMORY}. It is 0 if a node of an earlier release has answered.
+   */
+  public long stamp() {
+    isUsed = true;
+    return reads.stamp();
+  }
+
+  /** Returns whether the update holds whatever the key's state was. */
+  public boolean replacesKey() {
+    return isBlind && fieldEdits.isEmpty() && singleEdit.orElse(null) instanceof KeyChange.Put;
   }
 
   Expiration expirationAfter(Duration ttl) {
@@ -165,12 +195,14 @@ public final class KeyDraft {
     Map<Bytes, KeyChange.Edit> savedFields = new LinkedHashMap<>(fieldEdits);
     Optional<KeyChange.Edit> savedSingle = singleEdit;
     long savedBytes = fieldValueBytes;
+    boolean wasBlind = isBlind;
     Runnable restoreMap = map.savepoint();
     return () -> {
       fieldEdits.clear();
       fieldEdits.putAll(savedFields);
       singleEdit = savedSingle;
       fieldValueBytes = savedBytes;
+      isBlind = wasBlind;
       restoreMap.run();
     };
   }
@@ -210,7 +242,7 @@ public final class KeyDraft {
       edits.add(Optional.ofNullable(fieldEdits.get(name)));
     }
     Optional<KeyChange.HeaderEdit> header = map.headerEdit();
-    KeyChange change = new KeyChange(edits, header);
+    KeyChange change = new KeyChange(edits, header, replacesKey());
     return new Result(
         condition,
         change,

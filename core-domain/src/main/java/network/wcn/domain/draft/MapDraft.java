@@ -2,11 +2,9 @@ package network.wcn.domain.draft;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
@@ -16,7 +14,6 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.MapHeader;
-import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordVersion;
 
 /**
@@ -62,24 +59,18 @@ public final class MapDraft {
 
   private boolean isChanged;
 
-  /** The fields whose latest edit has an expiration that the map's TTL is to cap. */
-  private final Set<Bytes> cappedFields = new HashSet<>(0);
-
   MapDraft(KeyDraft draft) {
     this.draft = draft;
     this.reads = draft.reads;
   }
 
-  /** Returns an action that restores the current header and capped fields. */
+  /** Returns an action that restores the current header. */
   Runnable savepoint() {
     Optional<HeaderState> savedHeader = headerState;
     boolean wasChanged = isChanged;
-    List<Bytes> savedCapped = List.copyOf(cappedFields);
     return () -> {
       headerState = savedHeader;
       isChanged = wasChanged;
-      cappedFields.clear();
-      cappedFields.addAll(savedCapped);
     };
   }
 
@@ -117,7 +108,7 @@ public final class MapDraft {
         .filter(HeaderState::changesTtl)
         .flatMap(unused ->
             stored
-                .filter(field -> !field.expiration().isExact())
+                .filter(field -> !field.expiration().isExplicit())
                 .map(field ->
                     new LiveRecord(field.value(), inheritedExpiration(), RecordVersion.NONE)))
         .or(() -> stored);
@@ -138,9 +129,9 @@ public final class MapDraft {
 
   /** Returns a field's expiration, or {@link Expiration#NEVER} if it follows the map's TTL. */
   Expiration ownExpiration(Expiration fieldExpiration) {
-    return fieldExpiration.isExact()
+    return fieldExpiration.isExplicit() || !expiration().isExplicit()
         ? fieldExpiration
-        : MapTtl.ownExpiration(withMapMillisecond(fieldExpiration), expiration());
+        : Expiration.NEVER;
   }
 
   private boolean isCleared() {
@@ -256,20 +247,16 @@ public final class MapDraft {
   /**
    * Prepares the write of a field, and returns the expiration to write.
    *
-   * @param isOwnTtl whether to keep an exact expiration that is not before the map's
+   * @param isOwnTtl whether an expiration that equals the map's is the field's own. Otherwise it
+   *     has been read from a field that follows the map
    */
-  Expiration prepareFieldWrite(Bytes name, Expiration wanted, boolean isOwnTtl) {
+  Expiration prepareFieldWrite(Expiration wanted, boolean isOwnTtl) {
     beforeChange();
-    if (wanted.isExact() && !isOwnTtl) {
-      cappedFields.add(name);
-    } else {
-      cappedFields.remove(name);
-    }
     HeaderState state = headerState();
     if (state.expiration.isExplicit()) {
-      return state.expiration.isLaterThan(wanted) || (isOwnTtl && wanted.isExact())
-          ? wanted
-          : inheritedExpiration();
+      boolean isOfMap =
+          !isOwnTtl && wanted.isExact() && wanted.unixMillis() == state.expiration.unixMillis();
+      return wanted.isExplicit() && !isOfMap ? wanted : inheritedExpiration();
     }
     if (state.isSet && wanted.compareTo(state.expiration) > 0) {
       headerState =
@@ -298,9 +285,8 @@ public final class MapDraft {
   }
 
   /**
-   * Changes the TTL of the whole map, if it exists. That also applies to fields that atomic updates
-   * add later. Only fields that were given an exact expiration keep their own, and none outlives
-   * the map.
+   * Changes the TTL of the whole map, if it exists. A field lives until the earlier of its own TTL
+   * and the map's.
    *
    * @param expiration one that is not {@linkplain Expiration#isExplicit explicit} removes the TTL
    */
@@ -314,18 +300,12 @@ public final class MapDraft {
     }
     beforeChange();
     HeaderState old = headerState();
-    if (!old.isCleared) {
-      reads.requireConvertedFieldTtls();
-    }
     List<Bytes> fieldsToUpdate =
         List.copyOf(draft.fieldEdits().keySet()).stream()
             .filter(name ->
                 field(name)
                     .current()
-                    .map(LiveRecord::expiration)
-                    .filter(own ->
-                        !own.isExact()
-                            || (cappedFields.contains(name) && !expiration.isLaterThan(own)))
+                    .filter(edited -> !edited.expiration().isExplicit())
                     .isPresent())
             .toList();
     headerState =
@@ -336,7 +316,8 @@ public final class MapDraft {
                 old.storedExpiration,
                 old.isCleared,
                 /* changesTtl= */ true));
-    fieldsToUpdate.forEach(name -> field(name).expire(expiration));
+    fieldsToUpdate.forEach(
+        name -> field(name).expire(expiration.isExplicit() ? inheritedExpiration() : expiration));
   }
 
   /** Deletes all fields, whatever their number. */

@@ -52,6 +52,7 @@ final class ReadSet {
   private boolean areLeadingChecked;
   private boolean usesValues;
   private boolean usesVersions;
+  private boolean usesStamp;
   private Optional<Wanted> missing = Optional.empty();
 
   ReadSet(LoadedKey loaded) {
@@ -131,11 +132,13 @@ final class ReadSet {
     }
   }
 
-  /** Like {@link #requireConverted}, for the notes that give fields a TTL of their own. */
-  void requireConvertedFieldTtls() {
-    if (header().equals(MapHeader.NONE) && hasWholeSecondTtl() && !loaded.isConverted()) {
-      throw notLoaded(Wanted.CONVERSION);
+  /** Returns the key's stamp, and makes the condition cover it. */
+  long stamp() {
+    if (loaded.isGuess() || !loaded.selection().hasStamp()) {
+      throw notLoaded(Wanted.STAMP);
     }
+    usesStamp = true;
+    return snapshot.stamp();
   }
 
   Optional<LiveRecord> single() {
@@ -226,20 +229,6 @@ final class ReadSet {
         .map(LiveRecord::expiration);
   }
 
-  /**
-   * Returns whether a leading field has a TTL without a millisecond. The condition covers that only
-   * on a guess.
-   */
-  private boolean hasWholeSecondTtl() {
-    if (loaded.isGuess()) {
-      var unused = leading(Wanted.SMALL_MAP.leadingCount());
-      nameUsedLeadingFields();
-    }
-    return peekLeading(Wanted.SMALL_MAP.leadingCount()).stream()
-        .map(entry -> entry.record().expiration())
-        .anyMatch(expiration -> expiration.isExplicit() && !expiration.isExact());
-  }
-
   /** Returns whether the loaded data shows that the map is empty. Never requests more data. */
   boolean isKnownEmpty() {
     return snapshot.isWholeMap() && leading(1).isEmpty();
@@ -255,8 +244,8 @@ final class ReadSet {
   }
 
   /**
-   * Adds the leading fields that were used to the named ones. A coordinator settles only those, so
-   * an update must name what it both reads and deletes, or it could miss a compare-and-set.
+   * Adds the leading fields that were used to the named ones. A delete of the map then spares a
+   * plain write that the update has not seen.
    */
   void nameUsedLeadingFields() {
     leadingEntries(usedLeadingCount)
@@ -305,8 +294,9 @@ final class ReadSet {
         usedFields,
         usesValues,
         usedLeadingCount > 1 ? usedLeadingCount : 0,
-        /* versions= */ false,
-        /* conversion= */ false);
+        /* versions= */ usesStamp,
+        /* conversion= */ false,
+        usesStamp);
   }
 
   int usedFieldCount() {
@@ -322,7 +312,12 @@ final class ReadSet {
   KeyCondition condition() {
     KeySelection used =
         new KeySelection(
-            key(), List.copyOf(usedFields), usesValues, usedLeadingCount, /* probes= */ false);
+            key(),
+            List.copyOf(usedFields),
+            usesValues,
+            usedLeadingCount,
+            /* probes= */ false,
+            usesStamp);
     List<Optional<LiveRecord>> named = new ArrayList<>(List.of(single()));
     usedFields.forEach(name -> named.add(peek(name)));
     List<MapEntry> leading = leadingEntries(usedLeadingCount);
@@ -330,7 +325,12 @@ final class ReadSet {
         used,
         InheritedTtls.markedIn(
             new KeySnapshot(
-                unixMillis(), header(), named, leading, leading.size() < usedLeadingCount)),
+                unixMillis(),
+                header(),
+                named,
+                leading,
+                leading.size() < usedLeadingCount,
+                usesStamp ? snapshot.stamp() : 0)),
         usesVersions);
   }
 

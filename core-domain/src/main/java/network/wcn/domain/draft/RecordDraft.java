@@ -104,9 +104,7 @@ public final class RecordDraft {
     // The coordinator needs the stored version, so whatever is written is also read.
     boolean unused = exists();
     Expiration limited =
-        key instanceof RecordKey.Field field
-            ? draft.map().prepareFieldWrite(field.field(), wanted, hasOwnTtl)
-            : wanted;
+        key instanceof RecordKey.Field ? draft.map().prepareFieldWrite(wanted, hasOwnTtl) : wanted;
     draft.edit(key, edit.apply(draft.withinMaxTtl(limited, expiration())));
   }
 

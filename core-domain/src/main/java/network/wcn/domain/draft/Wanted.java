@@ -16,9 +16,15 @@ import network.wcn.domain.record.MapKey;
  * @param leadingCount how many fields from the start of the map
  * @param versions whether the key must be read, because a guess has no versions
  * @param conversion whether a node must first convert the map, if it is in an earlier format
+ * @param stamp whether the {@linkplain KeySnapshot#stamp stamp} of the whole key is needed
  */
 public record Wanted(
-    Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean conversion) {
+    Set<Bytes> fields,
+    boolean values,
+    int leadingCount,
+    boolean versions,
+    boolean conversion,
+    boolean stamp) {
   /** Only whether the single record and the map exist, and when they expire. */
   public static final Wanted NOTHING =
       new Wanted(
@@ -43,6 +49,16 @@ public record Wanted(
   /** The names of all fields. */
   public static final Wanted WHOLE_MAP = leading(KeySelection.MAX_MAP_FIELDS + 1);
 
+  /** What shows whether any part of the key has changed. */
+  public static final Wanted STAMP =
+      new Wanted(
+          Set.of(),
+          /* values= */ false,
+          /* leadingCount= */ 0,
+          /* versions= */ true,
+          /* conversion= */ false,
+          /* stamp= */ true);
+
   static final Wanted VERSIONS =
       new Wanted(
           Set.of(),
@@ -60,6 +76,11 @@ public record Wanted(
 
   public Wanted {
     fields = Collections.unmodifiableSet(new LinkedHashSet<>(fields));
+  }
+
+  public Wanted(
+      Set<Bytes> fields, boolean values, int leadingCount, boolean versions, boolean conversion) {
+    this(fields, values, leadingCount, versions, conversion, /* stamp= */ false);
   }
 
   public static Wanted fields(Collection<Bytes> names) {
@@ -84,19 +105,21 @@ public record Wanted(
     int leadingCount = 0;
     boolean versions = false;
     boolean conversion = false;
+    boolean stamp = false;
     for (Wanted part : parts) {
       fields.addAll(part.fields);
       values |= part.values;
       leadingCount = Math.max(leadingCount, part.leadingCount);
       versions |= part.versions;
       conversion |= part.conversion;
+      stamp |= part.stamp;
     }
-    return new Wanted(fields, values, leadingCount, versions, conversion);
+    return new Wanted(fields, values, leadingCount, versions, conversion, stamp);
   }
 
   public Wanted andFields(Set<Bytes> names) {
     return fields.isEmpty()
-        ? new Wanted(names, values, leadingCount, versions, conversion)
+        ? new Wanted(names, values, leadingCount, versions, conversion, stamp)
         : and(fields(names));
   }
 
@@ -113,6 +136,7 @@ public record Wanted(
     if (fields.size() > KeySelection.MAX_NAMED_FIELDS) {
       throw KeyTooLargeException.ofFields();
     }
-    return new KeySelection(key, List.copyOf(fields), values, leadingCount, /* probes= */ true);
+    return new KeySelection(
+        key, List.copyOf(fields), values, leadingCount, /* probes= */ true, stamp);
   }
 }

@@ -29,7 +29,12 @@ public final class InheritedTtls {
     // Index 0 is the single record.
     named.subList(1, named.size()).replaceAll(field -> field.map(live -> markedIn(live, header)));
     return new KeySnapshot(
-        snapshot.unixMillis(), header, named, snapshot.leading(), snapshot.isWholeMap());
+        snapshot.unixMillis(),
+        header,
+        named,
+        snapshot.leading(),
+        snapshot.isWholeMap(),
+        snapshot.stamp());
   }
 
   private static LiveRecord markedIn(LiveRecord field, MapHeader header) {

@@ -11,8 +11,11 @@ import network.wcn.domain.record.Expiration;
  * What an atomic update writes to one key. The coordinator chooses the versions.
  *
  * @param named one for each of {@link KeySelection#named}; empty where nothing is written
+ * @param replacesKey whether the single record takes the place of whatever the key holds. The
+ *     update's condition then need not hold
  */
-public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header) {
+public record KeyChange(
+    List<Optional<Edit>> named, Optional<HeaderEdit> header, boolean replacesKey) {
   /** A write to one record. */
   public sealed interface Edit {}
 
@@ -49,14 +52,14 @@ public record KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header)
     named = List.copyOf(named);
   }
 
+  public KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header) {
+    this(named, header, /* replacesKey= */ false);
+  }
+
   /** Returns the change that writes nothing. */
   public static KeyChange none(KeySelection selection) {
     return new KeyChange(
         Collections.nCopies(1 + selection.fields().size(), Optional.empty()), Optional.empty());
-  }
-
-  public boolean isEmpty() {
-    return header.isEmpty() && named.stream().allMatch(Optional::isEmpty);
   }
 
   /** Returns the size of the values. */

@@ -1,7 +1,9 @@
 package network.wcn.domain.operation;
 
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.MapKey;
 
 /**
  * The state that a key must have for an atomic update to be applied.
@@ -13,9 +15,23 @@ import network.wcn.domain.Bytes;
  *     content
  * @param unixMillis the time that the update has assumed. The condition must hold both at that time
  *     and when the update is decided, so an update never overlooks that a record has expired
+ * @param after an update that must have been applied. Only the single replica of a network can
+ *     confirm that
  */
 public record KeyCondition(
-    KeySelection selection, long fingerprint, boolean includesVersions, long unixMillis) {
+    KeySelection selection,
+    long fingerprint,
+    boolean includesVersions,
+    long unixMillis,
+    Optional<Earlier> after) {
+  /** An update of another key. */
+  public record Earlier(MapKey key, UpdateId id) {}
+
+  public KeyCondition(
+      KeySelection selection, long fingerprint, boolean includesVersions, long unixMillis) {
+    this(selection, fingerprint, includesVersions, unixMillis, Optional.empty());
+  }
+
   public KeyCondition {
     if (selection.probes()) {
       throw new IllegalArgumentException("a condition cannot depend on a probe");
@@ -36,5 +52,9 @@ public record KeyCondition(
   public boolean holdsFor(KeySnapshot digests) {
     UnaryOperator<Bytes> compared = digest -> selection.hasValues() ? digest : Bytes.empty();
     return InheritedTtls.markedIn(digests).fingerprint(compared, includesVersions) == fingerprint;
+  }
+
+  public KeyCondition withAfter(Optional<Earlier> earlier) {
+    return new KeyCondition(selection, fingerprint, includesVersions, unixMillis, earlier);
   }
 }

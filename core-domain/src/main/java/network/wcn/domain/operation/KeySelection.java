@@ -16,9 +16,15 @@ import network.wcn.domain.record.RecordKey;
  * @param leadingCount how many live fields are selected from the start of the map
  * @param probes whether to look for the first live field if no selected field is live, which shows
  *     whether the map exists. A probe gives up after many deleted fields, and returns no value
+ * @param hasStamp whether the {@linkplain KeySnapshot#stamp stamp} of the whole key is needed
  */
 public record KeySelection(
-    MapKey key, List<Bytes> fields, boolean hasValues, int leadingCount, boolean probes) {
+    MapKey key,
+    List<Bytes> fields,
+    boolean hasValues,
+    int leadingCount,
+    boolean probes,
+    boolean hasStamp) {
   /** The size of the largest map that can be read as a whole in one atomic step. */
   public static final int MAX_MAP_FIELDS = 1_024;
 
@@ -36,6 +42,11 @@ public record KeySelection(
     Checks.range("the number of named fields", fields.size(), MAX_NAMED_FIELDS);
     Checks.range("the number of leading fields", leadingCount, MAX_MAP_FIELDS + 1);
     probes = probes && leadingCount == 0;
+  }
+
+  public KeySelection(
+      MapKey key, List<Bytes> fields, boolean hasValues, int leadingCount, boolean probes) {
+    this(key, fields, hasValues, leadingCount, probes, /* hasStamp= */ false);
   }
 
   /** Selects no field and no value. */
@@ -66,7 +77,11 @@ public record KeySelection(
   }
 
   public KeySelection withValues(boolean wanted) {
-    return new KeySelection(key, fields, wanted, leadingCount, probes);
+    return new KeySelection(key, fields, wanted, leadingCount, probes, hasStamp);
+  }
+
+  public KeySelection withStamp(boolean wanted) {
+    return new KeySelection(key, fields, hasValues, leadingCount, probes, wanted);
   }
 
   /**

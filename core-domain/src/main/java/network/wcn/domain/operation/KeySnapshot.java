@@ -18,16 +18,32 @@ import network.wcn.domain.record.MapHeader;
  * @param named one for each of {@link KeySelection#named}
  * @param leading the first live fields of the map, in order
  * @param isWholeMap whether the map has no live field besides {@code leading}
+ * @param stamp a number that changes with every write or expiry of any record of the key; 0 unless
+ *     it was asked for
  */
 public record KeySnapshot(
     long unixMillis,
     MapHeader header,
     List<Optional<LiveRecord>> named,
     List<MapEntry> leading,
-    boolean isWholeMap) {
+    boolean isWholeMap,
+    long stamp) {
   public KeySnapshot {
     named = List.copyOf(named);
     leading = List.copyOf(leading);
+  }
+
+  public KeySnapshot(
+      long unixMillis,
+      MapHeader header,
+      List<Optional<LiveRecord>> named,
+      List<MapEntry> leading,
+      boolean isWholeMap) {
+    this(unixMillis, header, named, leading, isWholeMap, /* stamp= */ 0);
+  }
+
+  public KeySnapshot withStamp(long next) {
+    return new KeySnapshot(unixMillis, header, named, leading, isWholeMap, next);
   }
 
   /**
@@ -88,6 +104,6 @@ public record KeySnapshot(
               .putByteArray(digestOf.apply(record.value()).unsafeArray()));
     }
     leading.forEach(entry -> hash.putByteArray(entry.field().unsafeArray()));
-    return hash.putBoolean(isWholeMap).getAsLong();
+    return hash.putBoolean(isWholeMap).getAsLong() + stamp;
   }
 }

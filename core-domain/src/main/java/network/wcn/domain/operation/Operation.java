@@ -302,8 +302,8 @@ public sealed interface Operation {
   record ReadKey(KeySelection selection) implements OfKey {}
 
   /**
-   * Applies a change atomically if a condition holds. An empty change always conflicts, and so
-   * prevents an earlier request with the same ID from being applied later.
+   * Applies a change atomically if a condition holds. A conflict is logged too, and so prevents an
+   * earlier request with the same ID from being applied later.
    *
    * @param refusalOfGrowth the refusal to return if the change needs more space. Only the
    *     coordinator's admission check sets this, and it is not sent
@@ -338,6 +338,10 @@ public sealed interface Operation {
     @Override
     public KeySelection selection() {
       return condition.selection();
+    }
+
+    public UpdateKey with(KeyCondition other, KeyChange otherChange) {
+      return new UpdateKey(other, otherChange, id, turn, refusalOfGrowth);
     }
   }
 }

@@ -56,7 +56,8 @@ public sealed interface ReplicaMetadata {
       long hash,
       Optional<Bytes> until,
       DeadFields dead,
-      List<StoredField> listedDead)
+      List<StoredField> listedDead,
+      MapSummary summary)
       implements ReplicaMetadata {
     /** Returns whether the two replicas are identical in this part of the map. */
     public boolean agreesWith(OfPage other) {

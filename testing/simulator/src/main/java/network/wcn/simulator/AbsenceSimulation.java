@@ -39,8 +39,9 @@ import network.wcn.simulator.world.World;
  * Simulates replicas that are away for up to three months, while the others delete records and run
  * GC. Another replica loses its disk just after their return, or even before it.
  *
- * <p>Besides the guarantees of a {@link Simulation}, it checks that GC resumes without the absent
- * replicas, and that they catch up within minutes of their return and do not report that too early.
+ * <p>Besides the guarantees of a {@link Simulation}, it checks that GC resumes once the absent
+ * replicas are back, and that they catch up within minutes of their return and do not report that
+ * too early.
  */
 public final class AbsenceSimulation {
   /** Short periods of work, and mostly networks that may have three replicas. */
@@ -63,11 +64,8 @@ public final class AbsenceSimulation {
   private static final long HOUR_NANOS = 3_600 * World.SECOND;
   private static final long COPY_NANOS = 240 * World.SECOND;
 
-  /**
-   * GC waits a week for an absent replica. The extra five days are needed because simulated nodes
-   * check in rarely.
-   */
-  private static final long GC_TIMEOUT_HOURS = 12 * 24;
+  /** GC needs two days. The others are needed because simulated nodes check in rarely. */
+  private static final long GC_HOURS = 6 * 24;
 
   private static final int LARGE_MAP_FIELDS = 20_000;
 
@@ -129,7 +127,7 @@ public final class AbsenceSimulation {
     work();
     // Log-uniform, so that absences of hours and of months are both common.
     long absenceHours = Math.round(Math.pow(world.settings.maxPauseHours(), random.nextDouble()));
-    idle(absenceHours, staying);
+    idle(absenceHours);
     if (random.nextBoolean()) {
       int fields = random.nextInt(100) == 0 ? LARGE_MAP_FIELDS : 20;
       staying.forEach(slot -> writeLargeMap(slot, fields));
@@ -184,16 +182,13 @@ public final class AbsenceSimulation {
                 .toList());
   }
 
-  /**
-   * Replicas miss a delete until GC has given them up, and return one by one, maybe during a
-   * migration.
-   */
+  /** Replicas miss a delete for twelve days, and return one by one, maybe during a migration. */
   private void missDelete(List<Integer> away, List<Integer> staying) {
     work();
     away.forEach(outages::switchOff);
     work();
     deleteWithout(away, staying);
-    idle(GC_TIMEOUT_HOURS, staying);
+    idle(2 * GC_HOURS);
     if (random.nextBoolean()) {
       new SimulatedOwner(world).startMigration();
     }
@@ -237,9 +232,14 @@ public final class AbsenceSimulation {
   private SimulationReport verify() {
     workload.pass(COPY_NANOS);
     new Recovery(world, history, workload, faults).healAndVerify(Scenario.ReadKind.RECORDS);
-    return commands.finish(
-        new SimulationReport(
-            workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
+    SimulationReport report =
+        commands.finish(
+            new SimulationReport(
+                workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
+    if (random.nextInt(4) == 0) {
+      checkThatGcResumes();
+    }
+    return report;
   }
 
   private void work() {
@@ -250,19 +250,21 @@ public final class AbsenceSimulation {
     world.network.heal();
   }
 
-  private void idle(long hours, List<Integer> staying) {
+  private void idle(long hours) {
     faults.scheduleCompactions(hours);
     world.markIdleFor(hours * HOUR_NANOS);
     workload.pass(hours * HOUR_NANOS);
-    long purgedBeforeSeconds = world.clocks.unixSeconds() - 2 * Retention.PAYLOAD_GRACE_SECONDS;
-    for (int slot : staying) {
+  }
+
+  private void checkThatGcResumes() {
+    long purgedBeforeSeconds = world.clocks.unixSeconds();
+    idle(GC_HOURS);
+    for (int slot : world.chain.keyspacesInUse().getFirst().members()) {
       database(slot).compact();
-      if (hours >= GC_TIMEOUT_HOURS
-          && !database(slot).store.content().values().stream()
-              .allMatch(record -> record.isLive(purgedBeforeSeconds))) {
+      if (!database(slot).store.content().values().stream()
+          .allMatch(record -> record.isLive(purgedBeforeSeconds))) {
         throw new SimulationException(
-            Guarantee.TOMBSTONES_ARE_PURGED,
-            "operator %d has tombstones after %d hours".formatted(slot, hours));
+            Guarantee.TOMBSTONES_ARE_PURGED, "operator %d still has tombstones".formatted(slot));
       }
     }
   }

@@ -1,10 +1,14 @@
 package network.wcn.wire.storage;
 
 import java.util.List;
+import java.util.Optional;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeyChange;
+import network.wcn.domain.operation.KeyCondition;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -152,5 +156,48 @@ final class ExtensionCodec {
         : new Answer.Keys(
             in.list(MIN_KEY_SIZE_BYTES, key -> new ListedKey(key.bytes(), key.bool(), key.u64())),
             in.variant(ShardId.COUNT + 1));
+  }
+
+  /** Writes what earlier releases ignore in an atomic step, if there is any. */
+  static void writeHints(PostcardWriter out, Operation.OfKey step) {
+    Optional<Operation.UpdateKey> update =
+        Optional.of(step)
+            .filter(Operation.UpdateKey.class::isInstance)
+            .map(Operation.UpdateKey.class::cast);
+    boolean replacesKey = update.filter(known -> known.change().replacesKey()).isPresent();
+    Optional<KeyCondition.Earlier> after = update.flatMap(known -> known.condition().after());
+    Trailer.UPDATE_HINTS.write(
+        out,
+        Optional.of(step.selection().hasStamp())
+            .filter(hasStamp -> hasStamp || replacesKey || after.isPresent()),
+        (body, hasStamp) -> {
+          body.bool(hasStamp);
+          body.bool(replacesKey);
+          body.option(
+              after,
+              (to, earlier) -> {
+                to.bytes(earlier.key().key());
+                KeyCodec.writeId(to, earlier.id());
+              });
+        });
+  }
+
+  static Operation readHints(PostcardReader in, Operation.OfKey plain) {
+    KeySelection selection = plain.selection().withStamp(in.bool());
+    if (!(plain instanceof Operation.UpdateKey update)) {
+      return new Operation.ReadKey(selection);
+    }
+    KeyChange change = new KeyChange(update.change().named(), update.change().header(), in.bool());
+    KeyCondition condition = update.condition();
+    return update.with(
+        new KeyCondition(
+            selection,
+            condition.fingerprint(),
+            condition.includesVersions(),
+            condition.unixMillis(),
+            in.option(rest ->
+                new KeyCondition.Earlier(
+                    new MapKey(plain.namespace(), rest.bytes()), KeyCodec.readId(rest)))),
+        change);
   }
 }

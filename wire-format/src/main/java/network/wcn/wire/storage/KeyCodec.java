@@ -76,9 +76,7 @@ final class KeyCodec {
     out.u64(condition.unixMillis());
     out.list(update.change().named(), KeyCodec::writeEdit);
     out.option(update.change().header(), KeyCodec::writeHeaderEdit);
-    out.u64(update.id().client());
-    out.u64(update.id().sequence());
-    out.u64(update.id().time().micros());
+    writeId(out, update.id());
     out.u64(update.turn().since().micros());
     out.u16(update.turn().holdMillis());
   }
@@ -87,8 +85,18 @@ final class KeyCodec {
     return new Operation.UpdateKey(
         new KeyCondition(readSelection(in, key), in.u64(), in.bool(), in.u64()),
         new KeyChange(boundedList(in, KeyCodec::readEdit), in.option(KeyCodec::readHeaderEdit)),
-        new UpdateId(in.u64(), in.u64(), RecordCodec.readVersion(in)),
+        readId(in),
         new Turn(RecordCodec.readVersion(in), in.u16()));
+  }
+
+  static void writeId(PostcardWriter out, UpdateId id) {
+    out.u64(id.client());
+    out.u64(id.sequence());
+    out.u64(id.time().micros());
+  }
+
+  static UpdateId readId(PostcardReader in) {
+    return new UpdateId(in.u64(), in.u64(), RecordCodec.readVersion(in));
   }
 
   private static void writeEdit(PostcardWriter out, Optional<KeyChange.Edit> edit) {
@@ -139,6 +147,9 @@ final class KeyCodec {
     out.list(snapshot.named(), (to, record) -> to.option(record, KeyCodec::writeLive));
     out.list(snapshot.leading(), KeyCodec::writeEntry);
     out.bool(snapshot.isWholeMap());
+    if (snapshot.stamp() != 0) {
+      out.u64(snapshot.stamp());
+    }
   }
 
   static KeySnapshot readSnapshot(PostcardReader in) {
@@ -147,7 +158,8 @@ final class KeyCodec {
         in.option(KeyCodec::readMapHeader).orElse(MapHeader.NONE),
         boundedList(in, each -> each.option(KeyCodec::readLive)),
         boundedList(in, KeyCodec::readEntry),
-        in.bool());
+        in.bool(),
+        in.remaining() == 0 ? 0 : in.u64());
   }
 
   private static MapHeader readMapHeader(PostcardReader in) {

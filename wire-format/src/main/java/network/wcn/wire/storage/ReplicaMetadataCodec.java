@@ -8,6 +8,7 @@ import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
@@ -49,13 +50,16 @@ final class ReplicaMetadataCodec {
               long hash,
               var until,
               var dead,
-              var listedDead) -> {
+              var listedDead,
+              var summary) -> {
         out.variant(OF_PAGE);
         out.u64(liveCount);
         out.u64(hash);
         out.option(until, PostcardWriter::bytes);
         KeyViewCodec.writeDead(out, dead);
         out.list(listedDead, KeyViewCodec::writeField);
+        out.u64(summary.liveSum());
+        out.u64(summary.highest().micros());
       }
       case ReplicaMetadata.OfKey(var view, var log, long clockUnixMillis) -> {
         out.variant(OF_KEY);
@@ -117,7 +121,8 @@ final class ReplicaMetadataCodec {
               in.u64(),
               in.option(PostcardReader::bytes),
               KeyViewCodec.readDead(in),
-              in.list(KeyViewCodec.MIN_FIELD_SIZE_BYTES, KeyViewCodec::readField));
+              in.list(KeyViewCodec.MIN_FIELD_SIZE_BYTES, KeyViewCodec::readField),
+              new MapSummary(in.u64(), RecordCodec.readVersion(in)));
       case OF_KEY ->
           new ReplicaMetadata.OfKey(
               KeyViewCodec.readView(in), KeyViewCodec.readStatus(in), in.u64());

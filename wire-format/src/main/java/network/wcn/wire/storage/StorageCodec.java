@@ -88,6 +88,8 @@ public final class StorageCodec {
     ExpirationDetails.write(out, request.operation());
     if (request.operation() instanceof Operation.Update update) {
       Trailer.UPDATE_HINTS.write(out, Optional.of(update), ExtensionCodec::writeHints);
+    } else if (request.operation() instanceof Operation.OfKey step) {
+      ExtensionCodec.writeHints(out, step);
     }
   }
 
@@ -103,9 +105,13 @@ public final class StorageCodec {
         Trailer.MAIN.read(in, body -> RequestCodec.readTrailer(body, plain)).orElse(plain);
     Operation first = ExpirationDetails.read(in, request.operation());
     Optional<Operation> whole =
-        first instanceof Operation.Conditional conditional
-            ? Trailer.UPDATE_HINTS.read(in, body -> ExtensionCodec.readHints(body, conditional))
-            : Trailer.BATCH.read(in, body -> BatchCodec.read(body, first));
+        switch (first) {
+          case Operation.Conditional conditional ->
+              Trailer.UPDATE_HINTS.read(in, body -> ExtensionCodec.readHints(body, conditional));
+          case Operation.OfKey step ->
+              Trailer.UPDATE_HINTS.read(in, body -> ExtensionCodec.readHints(body, step));
+          default -> Trailer.BATCH.read(in, body -> BatchCodec.read(body, first));
+        };
     return new StorageRequest(whole.orElse(first), request.keyspaceVersion(), request.trailer());
   }
 

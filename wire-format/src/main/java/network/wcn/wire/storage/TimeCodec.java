@@ -36,14 +36,16 @@ public final class TimeCodec {
         : time.concat(PostcardWriter.encode(out -> out.u64(maxTtl.toSeconds())));
   }
 
-  /** Returns the whole response. Two flags stand for native mode. */
-  public static Bytes encode(OptionalLong unixMicros, Duration maxTtl, boolean isNative) {
+  /** Returns the whole response. Two flags stand for native mode, and a third for one replica. */
+  public static Bytes encode(
+      OptionalLong unixMicros, Duration maxTtl, boolean isNative, boolean hasOneReplica) {
     return isNative
         ? PostcardWriter.encode(out -> {
           out.optionalU64(unixMicros);
           out.u64(maxTtl.toSeconds());
           out.bool(true);
           out.bool(true);
+          out.bool(hasOneReplica);
         })
         : encode(unixMicros, maxTtl);
   }
@@ -52,6 +54,12 @@ public final class TimeCodec {
   public static boolean decodeIsNative(Bytes response) {
     PostcardReader flags = flagsOf(response);
     return flags.remaining() > 0 && flags.u8() == 1;
+  }
+
+  /** Returns whether a response says that one database holds all keys. */
+  public static boolean decodeHasOneReplica(Bytes response) {
+    PostcardReader flags = flagsOf(response);
+    return flags.remaining() > 2 && flags.bool() && flags.bool() && flags.bool();
   }
 
   private static PostcardReader flagsOf(Bytes response) {

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.request.Unsupported;
@@ -33,6 +34,7 @@ public sealed interface Action {
    * @param fields the fields of its key that it touches; empty if it may touch any field
    * @param singleCall prepares the non-blocking form of the command, if there is one
    * @param scripts the job that schedules its scripts, if it runs any
+   * @param inSeries what it reads of its key, if it can run in a {@link CommandSeries}
    */
   record Work(
       String command,
@@ -42,7 +44,8 @@ public sealed interface Action {
       Store store,
       Function<Store, Reply> steps,
       Supplier<Optional<SingleCall>> singleCall,
-      Optional<ScriptJob> scripts)
+      Optional<ScriptJob> scripts,
+      Optional<Wanted> inSeries)
       implements Action {
     Work(
         String command,
@@ -51,7 +54,16 @@ public sealed interface Action {
         boolean writes,
         Store store,
         Function<Store, Reply> steps) {
-      this(command, keys, fields, writes, store, steps, Optional::empty, Optional.empty());
+      this(
+          command,
+          keys,
+          fields,
+          writes,
+          store,
+          steps,
+          Optional::empty,
+          Optional.empty(),
+          Optional.empty());
     }
 
     static Work of(Command.OfRecords command, Arguments arguments, Store store) {
@@ -63,11 +75,23 @@ public sealed interface Action {
           store,
           given -> command.handler().run(given, arguments),
           () -> SingleCall.of(command, store, arguments),
-          Optional.empty());
+          Optional.empty(),
+          Optional.of(command)
+              .filter(CommandSeries::admits)
+              .map(_ -> command.wantedFor(arguments)));
     }
 
     Work withScripts(ScriptJob job) {
-      return new Work(command, keys, fields, writes, store, steps, singleCall, Optional.of(job));
+      return new Work(
+          command,
+          keys,
+          fields,
+          writes,
+          store,
+          steps,
+          singleCall,
+          Optional.of(job),
+          Optional.empty());
     }
 
     /** Returns this command with only the steps that remain. */
@@ -128,9 +152,10 @@ public sealed interface Action {
       return !fields.isEmpty() && command.startsWith("s");
     }
 
-    /** Returns whether {@code reply} says that the network has not answered. */
+    /** Returns whether {@code reply} says that the network has not answered, or not for sure. */
     public static boolean isUnanswered(Reply reply) {
-      return reply instanceof Reply.Failure(String text) && text.startsWith("TRYAGAIN ");
+      return reply instanceof Reply.Failure(String text)
+          && (text.startsWith("TRYAGAIN ") || text.startsWith("UNKNOWN "));
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -41,18 +40,6 @@ final class AtomicCommands {
   /** Wraps {@code command} so that its handler runs as one atomic step. */
   static Command.OfRecords inOneStep(Command.OfRecords command) {
     return command.withHandler((store, arguments) -> run(command, store, arguments));
-  }
-
-  /**
-   * Like {@link #inOneStep}, but skips the atomic step if {@code isPlain} holds and strings need
-   * not be linearizable.
-   */
-  static Command.OfRecords plainIf(
-      BiPredicate<Store, Arguments> isPlain, Command.OfRecords command) {
-    return command.withHandler((store, arguments) ->
-        !store.hasLinearizableStrings() && isPlain.test(store, arguments)
-            ? command.handler().run(store, arguments)
-            : run(command, store, arguments));
   }
 
   /**

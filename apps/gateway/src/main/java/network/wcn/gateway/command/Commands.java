@@ -5,7 +5,6 @@ import static network.wcn.domain.draft.Wanted.SMALL_MAP;
 import static network.wcn.domain.draft.Wanted.VALUES;
 import static network.wcn.domain.draft.Wanted.WHOLE_MAP;
 import static network.wcn.gateway.command.AtomicCommands.inOneStep;
-import static network.wcn.gateway.command.AtomicCommands.plainIf;
 import static network.wcn.gateway.command.Command.Keys.ALL;
 import static network.wcn.gateway.command.Command.Keys.ANY;
 import static network.wcn.gateway.command.Command.Keys.COUNTED_FIELDS;
@@ -39,15 +38,14 @@ import network.wcn.gateway.store.Store;
 final class Commands {
   static final List<Command> SERVED =
       List.of(
-          plain(reading("get", 2, FIRST, VALUES, StringCommands::get)),
+          reading("get", 2, FIRST, VALUES, StringCommands::get),
           reading("mget", -2, ALL, VALUES, StringCommands::mget),
-          plain(reading("strlen", 2, FIRST, VALUES, StringCommands::strlen)),
-          plain(reading("getrange", 4, FIRST, VALUES, StringCommands::getrange)),
+          reading("strlen", 2, FIRST, VALUES, StringCommands::strlen),
+          reading("getrange", 4, FIRST, VALUES, StringCommands::getrange),
           inOneStep(writing("getex", -2, FIRST, VALUES, StringCommands::getex)),
-          plainIf(
-              StringCommands::isPlainSet, writing("set", -3, FIRST, VALUES, StringCommands::set)),
-          plain(writing("setex", 4, FIRST, NOTHING, StringCommands.setex(EX))),
-          plain(writing("psetex", 4, FIRST, NOTHING, StringCommands.setex(PX))),
+          inOneStep(writing("set", -3, FIRST, NOTHING, StringCommands::set)),
+          inOneStep(writing("setex", 4, FIRST, NOTHING, StringCommands.setex(EX))),
+          inOneStep(writing("psetex", 4, FIRST, NOTHING, StringCommands.setex(PX))),
           writing("mset", -3, EVERY_OTHER, NOTHING, StringCommands::mset),
           inOneStep(writing("msetnx", -3, EVERY_OTHER, VALUES, StringCommands::msetnx)),
           inOneStep(writing("setnx", 3, FIRST, VALUES, StringCommands::setnx)),
@@ -195,10 +193,6 @@ final class Commands {
   private static Command.OfRecords writing(
       String name, int arity, Command.Keys keys, Wanted wanted, Command.Handler handler) {
     return new Command.OfRecords(name, arity, keys, /* writes= */ true, wanted, handler);
-  }
-
-  private static Command plain(Command.OfRecords command) {
-    return plainIf((_, _) -> true, command);
   }
 
   private static Command content(

@@ -66,15 +66,10 @@ final class KeyCommands {
   static Command.Handler ttl(TimeForm form) {
     return (store, arguments) -> {
       Bytes key = arguments.key();
-      try {
-        return store.read(
-            key,
-            Wanted.leading(1),
-            step -> form.toReply(step.key(key).expiration(), step.nowUnixMillis()));
-      } catch (KeyTooLargeException e) {
-        store.rethrowInStep(e);
-        return form.toReply(store.storedHash(key).lastExpiration(), store.nowUnixMillis());
-      }
+      return store.read(
+          key,
+          Wanted.NOTHING,
+          step -> form.toReply(step.key(key).expiration(), step.nowUnixMillis()));
     };
   }
 

@@ -128,7 +128,7 @@ public final class Session {
       case Command.OfSession own ->
           new Action.Answer(own.name(), own.handler().apply(this, arguments));
       case Command.OfScript script -> script.handler().apply(new ScriptCommands(this, arguments));
-      case Command.OfRecords remote -> transaction.workOf(remote, arguments);
+      case Command.OfRecords remote -> Action.Work.of(remote, arguments, store());
     };
   }
 

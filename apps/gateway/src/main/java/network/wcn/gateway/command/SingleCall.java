@@ -10,11 +10,12 @@ import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Store;
-import network.wcn.gateway.store.TimeForm;
+import network.wcn.gateway.store.StoredCell;
 import network.wcn.gateway.store.Value;
 
 /**
@@ -28,8 +29,9 @@ public interface SingleCall {
    *
    * @param whenEnded receives a function that returns the reply or throws the failure; must not
    *     block
+   * @param onWorker receives such a function instead, if that one may block
    */
-  void start(Consumer<Function<Store, Reply>> whenEnded);
+  void start(Consumer<Function<Store, Reply>> whenEnded, Consumer<Function<Store, Reply>> onWorker);
 
   /**
    * Prepares the call without blocking. Returns empty if the command must take the normal path,
@@ -37,7 +39,7 @@ public interface SingleCall {
    */
   static Optional<SingleCall> of(Command.OfRecords command, Store store, Arguments arguments) {
     if (arguments.count() < 2
-        || store.hasLinearizableStrings()
+        || !store.isKnownToHaveAtomicKeys()
         || store.database().isReserved(arguments.key())) {
       return Optional.empty();
     }
@@ -46,16 +48,10 @@ public interface SingleCall {
       return switch (command.name()) {
         case "get" -> Optional.of(get(store, key));
         case "set" ->
-            StringCommands.valueOfPlainSet(store, arguments)
-                .map(value -> set(store, key, value))
-                .or(() -> setWithOptions(command, store, arguments));
-        case "setex" ->
-            Optional.of(
-                set(store, key, StringCommands.valueOfSetex(store, arguments, TimeForm.EX)));
-        case "psetex" ->
-            Optional.of(
-                set(store, key, StringCommands.valueOfSetex(store, arguments, TimeForm.PX)));
-        case "setnx", "delifeq", "incr", "incrby", "decr", "decrby" ->
+            StringCommands.returnsOldValue(store, arguments)
+                ? Optional.empty()
+                : update(command, store, arguments);
+        case "setex", "psetex", "setnx", "delifeq", "incr", "incrby", "decr", "decrby" ->
             update(command, store, arguments);
         default -> Optional.empty();
       };
@@ -65,31 +61,24 @@ public interface SingleCall {
   }
 
   private static SingleCall get(Store store, Bytes key) {
+    StoredCell string = store.storedString(key).typeChecked();
     Pipeline call = store.records().pipeline();
-    Supplier<Optional<Value>> value = store.storedString(key).typeChecked().get(call);
-    return ofPipeline(call, metered -> metered.reply(value.get().map(Value::bytes)));
-  }
-
-  private static SingleCall set(Store store, Bytes key, Value value) {
-    Pipeline call = store.records().pipeline();
-    store.storedString(key).set(call, value);
-    return ofPipeline(call, _ -> Reply.OK);
-  }
-
-  private static SingleCall ofPipeline(Pipeline call, Function<Store, Reply> reply) {
-    return whenEnded -> {
+    Supplier<Optional<LiveRecord>> found = call.get(string.record());
+    return (whenEnded, onWorker) -> {
       var _ =
           call.start()
-              .whenComplete((_, failure) ->
-                  whenEnded.accept(failure == null ? reply : throwing(causeOf(failure))));
+              .thenApply(_ -> found.get())
+              .whenComplete((record, failure) -> {
+                if (failure != null) {
+                  whenEnded.accept(throwing(causeOf(failure)));
+                } else if (record.isPresent()) {
+                  whenEnded.accept(metered -> metered.reply(record.get().value()));
+                } else {
+                  onWorker.accept(
+                      metered -> metered.reply(string.getAtomically().map(Value::bytes)));
+                }
+              });
     };
-  }
-
-  private static Optional<SingleCall> setWithOptions(
-      Command.OfRecords command, Store store, Arguments arguments) {
-    return StringCommands.returnsOldValue(store, arguments)
-        ? Optional.empty()
-        : update(command.withHandler(StringCommands::set), store, arguments);
   }
 
   /**
@@ -98,12 +87,9 @@ public interface SingleCall {
    */
   private static Optional<SingleCall> update(
       Command.OfRecords command, Store store, Arguments arguments) {
-    if (!store.isKnownToHaveAtomicKeys()) {
-      return Optional.empty();
-    }
     KeyHandle key = store.records().key(store.location(arguments.key())).loading(command.wanted());
     Function<KeyDraft, Reply> step = draft -> command.handler().run(store.inStep(draft), arguments);
-    return Optional.of(whenEnded -> {
+    return Optional.of((whenEnded, _) -> {
       var _ =
           key.startUpdate(step)
               .whenComplete((reply, failure) ->

@@ -29,12 +29,7 @@ final class StringCommands {
 
   static Reply mget(Store store, Arguments arguments) {
     return new Reply.Array(
-        store.each(
-            arguments.from(1),
-            key -> {
-              Optional<Bytes> value = store.readString(key, step -> step.string(key).bytes());
-              return store.reply(value);
-            }));
+        store.each(arguments.from(1), key -> store.reply(store.string(key).bytes())));
   }
 
   static Reply strlen(Store store, Arguments arguments) {
@@ -68,7 +63,7 @@ final class StringCommands {
     Expiration expiration = options.expiration().orElseGet(store::defaultExpiration);
     Bytes key = arguments.key();
     if (options.flags().isEmpty()) {
-      store.string(key).set(new Value(arguments.at(2), expiration));
+      var _ = store.setString(key, _ -> new Value(arguments.at(2), expiration));
       return Reply.OK;
     }
     boolean readsValue = options.has("get") || options.compared().isPresent();
@@ -113,20 +108,8 @@ final class StringCommands {
     return WriteOptions.read(store, arguments, 3, arguments.count(), OPTIONS_OF_SET, 1);
   }
 
-  static boolean isPlainSet(Store store, Arguments arguments) {
-    return optionsOfSet(store, arguments).flags().isEmpty();
-  }
-
   static boolean returnsOldValue(Store store, Arguments arguments) {
     return optionsOfSet(store, arguments).has("get");
-  }
-
-  /** Returns what a {@code SET} stores, unless it depends on the old value. */
-  static Optional<Value> valueOfPlainSet(Store store, Arguments arguments) {
-    return Optional.of(optionsOfSet(store, arguments))
-        .filter(options -> options.flags().isEmpty())
-        .map(options ->
-            new Value(arguments.at(2), options.expiration().orElseGet(store::defaultExpiration)));
   }
 
   static Reply setnx(Store store, Arguments arguments) {
@@ -175,19 +158,21 @@ final class StringCommands {
 
   static Command.Handler setex(TimeForm form) {
     return (store, arguments) -> {
-      store.string(arguments.key()).set(valueOfSetex(store, arguments, form));
+      var _ =
+          store.setString(
+              arguments.key(),
+              step -> new Value(arguments.at(3), form.read(step, arguments, 2, 1)));
       return Reply.OK;
     };
-  }
-
-  static Value valueOfSetex(Store store, Arguments arguments, TimeForm form) {
-    return new Value(arguments.at(3), form.read(store, arguments, 2, 1));
   }
 
   static Reply mset(Store store, Arguments arguments) {
     var _ =
         store.each(
-            arguments.pairs(1).entrySet(), pair -> store.setString(pair.getKey(), pair.getValue()));
+            arguments.pairs(1).entrySet(),
+            pair ->
+                store.setString(
+                    pair.getKey(), step -> new Value(pair.getValue(), step.defaultExpiration())));
     return Reply.OK;
   }
 }

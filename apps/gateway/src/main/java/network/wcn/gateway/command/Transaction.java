@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.lua.Script;
 import network.wcn.gateway.request.Arguments;
@@ -127,24 +126,6 @@ final class Transaction {
             : Unsupported.NON_ATOMIC.refusalOf(SEVERAL_KEYS));
   }
 
-  /**
-   * Returns the work for a command. A read of a single watched key also checks whether that key has
-   * changed.
-   */
-  Action.Work workOf(Command.OfRecords command, Arguments arguments) {
-    Action.Work work = Action.Work.of(command, arguments, session.store());
-    if (watched.isEmpty() || work.writes() || work.keys().size() != 1) {
-      return work;
-    }
-    Wanted wanted = command.wantedFor(arguments);
-    return watched.stream()
-        .filter(each -> work.keys().contains(each.key()) && each.store().isSameAs(work.store()))
-        .findFirst()
-        .map(each ->
-            work.withSteps(store -> store.mode().readWatched(store, each, wanted, work.steps())))
-        .orElse(work);
-  }
-
   private void reserveFor(Arguments arguments) {
     reserve(arguments.words().stream().mapToLong(word -> word.size() + WORD_OVERHEAD_BYTES).sum());
   }
@@ -200,7 +181,7 @@ final class Transaction {
         /* writes= */ false,
         session.store(),
         store -> {
-          Store.forEach(added, each -> each.begin(store));
+          WatchedKey.begin(added, store);
           return Reply.OK;
         });
   }
@@ -227,7 +208,7 @@ final class Transaction {
             /* writes= */ true,
             first,
             store -> {
-              Reply reply = run.execute(store);
+              Reply reply = run.withoutRefusedWatches().execute(store);
               hasRun.set(reply instanceof Reply.Array);
               return reply;
             });
@@ -251,6 +232,10 @@ final class Transaction {
   private record Run(List<WatchedKey> watched, List<Action> queued, Wanted wanted) {
     private Stream<Action.Work> work() {
       return queued.stream().filter(Action.Work.class::isInstance).map(Action.Work.class::cast);
+    }
+
+    Run withoutRefusedWatches() {
+      return new Run(watched.stream().filter(WatchedKey::hasBegun).toList(), queued, wanted);
     }
 
     /** Leaves out the scripts that declare no key. */
@@ -293,7 +278,7 @@ final class Transaction {
           .transact(
               store,
               key,
-              watched.isEmpty() ? wanted : wanted.and(Wanted.VALUES),
+              watched.isEmpty() ? wanted : wanted.and(Wanted.STAMP),
               work().anyMatch(each -> isHashCommand(each.command())),
               this::inStep);
     }
@@ -329,7 +314,7 @@ final class Transaction {
     private static boolean isUnchanged(WatchedKey watched) {
       try {
         return watched.isUnchangedIn(watched.store());
-      } catch (ErrorReplyException | KeyTooLargeException _) {
+      } catch (ErrorReplyException _) {
         return false;
       }
     }

@@ -56,9 +56,14 @@ final class CommandRunner {
       return;
     }
     Optional<SingleCall> single =
-        permitsFor(work.keys(), requestBytes) == 0 ? work.singleCall().get() : Optional.empty();
+        isSmall(work.keys(), requestBytes) ? work.singleCall().get() : Optional.empty();
     if (single.isPresent()) {
-      loop.execute(() -> single.get().start(remaining -> run.accept(work.withSteps(remaining))));
+      loop.execute(() ->
+          single
+              .get()
+              .start(
+                  remaining -> run.accept(work.withSteps(remaining)),
+                  remaining -> workers.execute(() -> run.accept(work.withSteps(remaining)))));
     } else {
       execute(work.keys(), requestBytes, () -> run.accept(work));
     }
@@ -68,6 +73,10 @@ final class CommandRunner {
   void execute(List<Bytes> keys, long requestBytes, Runnable command) {
     int needed = permitsFor(keys, requestBytes);
     workers.execute(() -> runWith(needed, command));
+  }
+
+  boolean isSmall(List<Bytes> keys, long requestBytes) {
+    return permitsFor(keys, requestBytes) == 0;
   }
 
   private int permitsFor(List<Bytes> keys, long requestBytes) {

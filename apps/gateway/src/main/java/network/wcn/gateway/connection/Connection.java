@@ -31,8 +31,9 @@ import org.slf4j.LoggerFactory;
  * Serves one Redis connection.
  *
  * <p>A decoded request is first <i>waiting</i>. When the limits allow, the session turns it into a
- * <i>call</i>, which starts when {@link KeyOrder} allows. Replies are sent in request order. A read
- * with no memory for its reply is <i>deferred</i>, and runs again when it is the oldest call.
+ * <i>call</i>, which starts when the {@link SerialOrder} allows, or the {@link KeyOrder} if
+ * commands may run in parallel. Replies are sent in request order. A read with no memory for its
+ * reply is <i>deferred</i>, and runs again when it is the oldest call.
  *
  * <p>As in Redis, requests that have been read run even if the client has disconnected. The
  * exception is after an outage, when they could overwrite what the client has written since.
@@ -41,6 +42,9 @@ import org.slf4j.LoggerFactory;
 final class Connection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
   private static final Duration AUTH_TIMEOUT = Duration.ofSeconds(60);
+
+  /** How many requests a connection with a serial order looks ahead. */
+  private static final int SERIAL_CALLS = 128;
 
   private static final Reply NOT_RUN =
       new Reply.Failure("TRYAGAIN not run: the network did not answer an earlier command");
@@ -56,6 +60,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
   private final Deque<Request> waiting = new ArrayDeque<>();
   private final Deque<Call> calls = new ArrayDeque<>();
   private final KeyOrder order = new KeyOrder();
+  private final SerialOrder serialOrder;
   private long callBytes;
   private int deferredCount;
   private boolean isEnding;
@@ -79,6 +84,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     this.limits = limits;
     this.workers = workers;
     this.metrics = metrics;
+    this.serialOrder = new SerialOrder(loop, workers);
     this.replySender = new ReplySender(channel, memory, evict);
   }
 
@@ -183,12 +189,16 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     proceed();
   }
 
+  private boolean isSerial() {
+    return limits.maxParallel() == 1;
+  }
+
   private boolean hasRoom() {
     return !memory.isClosed()
         && deferredCount == 0
         && (!session.awaitsOutcome() || calls.isEmpty())
         && (!memory.isOverBudget() || (calls.isEmpty() && replySender.isEmpty()))
-        && calls.size() < limits.maxParallel()
+        && calls.size() < (isSerial() ? SERIAL_CALLS : limits.maxParallel())
         && callBytes < limits.maxMessageBytes() / 4;
   }
 
@@ -220,6 +230,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     callBytes += requestBytes;
     switch (action) {
       case Action.Answer answer -> call.reply = call.encode(answer.reply());
+      case Action.Work work when isSerial() -> serialOrder.add(call.newEntry(work));
       case Action.Work work -> order.add(call.newTurn(work));
     }
   }
@@ -259,8 +270,18 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       return turn;
     }
 
+    SerialOrder.Entry newEntry(Action.Work work) {
+      boolean isSmall = workers.isSmall(work.keys(), requestBytes);
+      return new SerialOrder.Entry(
+          work,
+          () -> isSmall && !hasSeenOutage,
+          () -> start(work),
+          result -> run(work, work.withSteps(_ -> result), /* hasOverdraft= */ false));
+    }
+
     private void start(Action.Work work) {
-      if ((isEnding && hasSeenOutage) || (turn != null && turn.followsUnanswered())) {
+      if (((isEnding || isSerial()) && hasSeenOutage)
+          || (turn != null && turn.followsUnanswered())) {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
         workers.start(
@@ -321,10 +342,14 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     }
 
     private void finish(byte[] encoded, boolean isUnanswered) {
-      if (turn != null && !memory.isClosed()) {
+      if (!memory.isClosed()) {
         reply = encoded;
         hasSeenOutage |= isUnanswered;
-        order.finish(turn, isUnanswered);
+        if (turn == null) {
+          serialOrder.finish();
+        } else {
+          order.finish(turn, isUnanswered);
+        }
         proceed();
       }
     }

@@ -54,12 +54,6 @@ enum AtomicMode implements KeyMode {
   }
 
   @Override
-  public Reply readWatched(
-      Store store, WatchedKey key, Wanted wanted, Function<Store, Reply> read) {
-    return key.readAndCheck(store, wanted, read);
-  }
-
-  @Override
   public void checkTypeAfterMiss(Store store, Bytes key) {
     // Each step has checked the type.
   }

@@ -5,6 +5,7 @@ import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.KeyVersion;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.request.ErrorReplyException;
 
 /** A key in memory, during an atomic step. */
 record DraftKey(KeyDraft draft) implements Key {
@@ -20,27 +21,10 @@ record DraftKey(KeyDraft draft) implements Key {
 
   @Override
   public Optional<Expiration> expiration() {
-    return draft.single().expiration().or(this::expirationOfMap);
-  }
-
-  /**
-   * Returns when the map expires, or empty if it does not exist. A client that bypasses the gateway
-   * gives each field a TTL in whole seconds, and the map none. Such a map expires with its last
-   * field.
-   */
-  private Optional<Expiration> expirationOfMap() {
-    MapDraft map = draft.map();
-    if (!map.exists()) {
-      return Optional.empty();
-    }
-    if (map.expiration().isExplicit()) {
-      return Optional.of(map.expiration());
-    }
-    Expiration ofFirst = map.field(map.firstNames(1).getFirst()).expiration().orElseThrow();
-    return ofFirst.isExplicit() && !ofFirst.isExact()
-        ? StoredHash.last(
-            map.names().stream().flatMap(name -> map.field(name).expiration().stream()))
-        : Optional.of(Expiration.NEVER);
+    return draft
+        .single()
+        .expiration()
+        .or(() -> Optional.of(draft.map()).filter(MapDraft::exists).map(MapDraft::expiration));
   }
 
   @Override
@@ -49,21 +33,11 @@ record DraftKey(KeyDraft draft) implements Key {
       Cell string = new DraftCell(draft.single(), Optional.empty());
       return condition.expire(string, wanted, Expiration.NEVER).orElseThrow();
     }
-    boolean isAllowed = draft.map().exists() && condition.allows(ttlOfMapFor(condition), wanted);
+    boolean isAllowed = draft.map().exists() && condition.allows(draft.map().expiration(), wanted);
     if (isAllowed) {
       draft.map().expire(wanted);
     }
     return isAllowed;
-  }
-
-  /**
-   * {@code PERSIST} removes whatever {@code TTL} reports. The options of {@code EXPIRE} compare
-   * only the map's own TTL, so that they work on a native client's map of any size.
-   */
-  private Expiration ttlOfMapFor(ExpiryCondition condition) {
-    return condition.equals(ExpiryCondition.HAS_TTL)
-        ? expirationOfMap().filter(Expiration::isExplicit).orElse(Expiration.NEVER)
-        : draft.map().expiration();
   }
 
   @Override
@@ -75,6 +49,11 @@ record DraftKey(KeyDraft draft) implements Key {
 
   @Override
   public Optional<KeyVersion> version() {
-    return KeyVersion.of(draft);
+    KeyVersion version = KeyVersion.of(draft);
+    if (version.checksum() == 0) {
+      throw new ErrorReplyException(
+          "TRYAGAIN a node of an earlier release has answered, which cannot watch a key");
+    }
+    return Optional.of(version);
   }
 }

@@ -34,9 +34,6 @@ public sealed interface KeyMode permits AtomicMode, PerRecordMode {
   /** Returns the refusal of a transaction that {@link #transact} cannot run. */
   ErrorReplyException transactionRefusal();
 
-  /** Runs a read of a key that its connection watches. */
-  Reply readWatched(Store store, WatchedKey key, Wanted wanted, Function<Store, Reply> read);
-
   /** Fails with {@code WRONGTYPE} if that is why a hash command has found nothing. */
   void checkTypeAfterMiss(Store store, Bytes key);
 

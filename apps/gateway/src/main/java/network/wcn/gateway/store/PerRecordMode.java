@@ -53,12 +53,6 @@ enum PerRecordMode implements KeyMode {
   }
 
   @Override
-  public Reply readWatched(
-      Store store, WatchedKey key, Wanted wanted, Function<Store, Reply> read) {
-    return read.apply(store);
-  }
-
-  @Override
   public void checkTypeAfterMiss(Store store, Bytes key) {
     store.hash(key).requireType();
   }

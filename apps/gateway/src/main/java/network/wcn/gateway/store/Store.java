@@ -49,9 +49,8 @@ public final class Store {
    * @param shortensTtls whether a TTL above the network's maximum is capped instead of refused
    * @param allowsNonAtomic whether to run commands that are atomic in Redis but cannot be atomic
    *     here
-   * @param separatesTypes whether a string and a hash may be written under one name. A plain {@code
-   *     SET} can leave both, and an import has to restore them.
-   * @param hasLinearizableStrings whether plain reads and writes of strings are atomic steps too
+   * @param separatesTypes whether a string and a hash may be written under one name. A native
+   *     client can write both, and an import has to restore them.
    * @param hasNearestReads whether {@code READONLY} lets the nearest replica answer reads
    */
   public record Options(
@@ -59,15 +58,14 @@ public final class Store {
       boolean shortensTtls,
       boolean allowsNonAtomic,
       boolean separatesTypes,
-      boolean hasLinearizableStrings,
       boolean hasNearestReads) {
-    /** Makes options with which strings are read and written plainly. */
+    /** Makes options without nearest reads. */
     public Options(
         Duration defaultTtl,
         boolean shortensTtls,
         boolean allowsNonAtomic,
         boolean separatesTypes) {
-      this(defaultTtl, shortensTtls, allowsNonAtomic, separatesTypes, false, false);
+      this(defaultTtl, shortensTtls, allowsNonAtomic, separatesTypes, /* hasNearestReads= */ false);
     }
   }
 
@@ -230,10 +228,6 @@ public final class Store {
     return shared.hadAtomicKeys.get() && mode().coversWholeKeys();
   }
 
-  public boolean hasLinearizableStrings() {
-    return shared.options.hasLinearizableStrings;
-  }
-
   /** Runs {@code steps} on a snapshot of {@code key}, if the network has atomic keys. */
   public <T> T read(Bytes key, Wanted wanted, Function<Store, T> steps) {
     return isInStep() ? continueStep(wanted, steps) : mode().read(this, key, wanted, steps);
@@ -245,7 +239,7 @@ public final class Store {
   }
 
   private <T> T continueStep(Wanted wanted, Function<Store, T> steps) {
-    if (scope instanceof OneKey(KeyDraft draft, _)) {
+    if (scope instanceof OneKey(KeyDraft draft, _) && !wanted.fields().isEmpty()) {
       draft.map().load(wanted.fields());
     }
     return steps.apply(this);
@@ -272,23 +266,22 @@ public final class Store {
     }
   }
 
-  /** Runs the read of a string, as an atomic step only if strings are linearizable. */
-  public <T> T readString(Bytes key, Function<Store, T> steps) {
-    return hasLinearizableStrings() ? read(key, Wanted.VALUES, steps) : steps.apply(this);
-  }
-
   /**
-   * Stores a string with the default TTL, and returns it. This is an atomic step only if strings
-   * are linearizable, and the TTL then counts from the time of that step.
+   * Stores a string in place of whatever the key holds. {@code value} gets the store of that step.
    */
-  public Value setString(Bytes key, Bytes bytes) {
-    Function<Store, Value> write =
-        store -> {
-          Value value = new Value(bytes, store.defaultExpiration());
-          store.string(key).set(value);
-          return value;
-        };
-    return hasLinearizableStrings() ? update(key, Wanted.NOTHING, write) : write.apply(this);
+  public Value setString(Bytes key, Function<Store, Value> value) {
+    return update(
+        key,
+        Wanted.NOTHING,
+        step -> {
+          Value written = value.apply(step);
+          if (step.scope instanceof OneKey(KeyDraft draft, _) && !separatesTypes()) {
+            draft.replace(written.bytes(), written.expiration());
+          } else {
+            step.string(key).set(written);
+          }
+          return written;
+        });
   }
 
   /** Returns an estimate of the memory that the draft of this step holds. */

@@ -7,8 +7,10 @@ import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.Pipeline;
 import network.wcn.client.RecordHandle;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.wire.encryption.UnreadableValueException;
 
@@ -26,26 +28,37 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
 
   @Override
   public Optional<Value> get() {
+    if (record.key() instanceof RecordKey.Single && store.mode().coversWholeKeys()) {
+      return record.get().map(Value::of).or(this::getAtomically);
+    }
     Pipeline call = store.records().pipeline();
-    Supplier<Optional<Value>> value = get(call);
-    call.run();
-    return value.get();
-  }
-
-  /** Adds the read to an empty {@code call}, without blocking. */
-  public Supplier<Optional<Value>> get(Pipeline call) {
-    Supplier<Optional<LiveRecord>> string = call.get(record);
+    Supplier<Optional<LiveRecord>> found = call.get(record);
     Supplier<Boolean> isHash =
         refusesHash
             ? new StoredHash(store, record.key().key()).exists(call.ifAbsent())
             : () -> false;
-    return () -> {
-      Optional<Value> value = string.get().map(Value::of);
-      if (value.isEmpty() && isHash.get()) {
-        throw ErrorReplyException.wrongType();
-      }
-      return value;
-    };
+    call.run();
+    if (found.get().isEmpty() && isHash.get()) {
+      throw ErrorReplyException.wrongType();
+    }
+    return found.get().map(Value::of);
+  }
+
+  /**
+   * Reads a string again that a plain read has not found. An atomic step checks the type, and makes
+   * an expiry final.
+   */
+  public Optional<Value> getAtomically() {
+    return store.readAt(
+        record.key().key(),
+        Wanted.VALUES,
+        key -> {
+          Cell string = new DraftCell(key.single(), Optional.of(key.map()));
+          if (refusesHash && string.isOfOtherType()) {
+            throw ErrorReplyException.wrongType();
+          }
+          return string.get();
+        });
   }
 
   /** Reads the cell into an in-memory draft. */
@@ -72,17 +85,12 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
   @Override
   public void set(Value value) {
     Pipeline call = store.records().pipeline();
-    set(call, value);
-    call.run();
-  }
-
-  /** Adds the write to {@code call}, without blocking. */
-  public void set(Pipeline call, Value value) {
     if (store.isPast(value.expiration())) {
       call.del(record);
     } else {
       call.set(record, value.bytes(), value.expiration());
     }
+    call.run();
   }
 
   @Override

@@ -1,27 +1,22 @@
 package network.wcn.gateway.store;
 
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.KeyVersion;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.gateway.request.ErrorReplyException;
-import network.wcn.gateway.resp.Reply;
+import network.wcn.domain.replication.MapSummary;
 
-/**
- * A key that one connection has watched. Safe for use by several threads.
- *
- * <p>A key or field that is created and deleted again leaves the {@link KeyVersion} as it was. A
- * transaction may depend on a read that came in between, so such reads check the version too.
- */
+/** A key that one connection has watched. Safe for use by several threads. */
 public final class WatchedKey {
+  /** After this long, a key counts as changed, because replicas no longer tell what was deleted. */
+  private static final long MAX_MILLIS = MapSummary.MEMORY.minusMinutes(5).toMillis();
+
   private final Store store;
   private final Bytes key;
-  private final CompletableFuture<Optional<KeyVersion>> version = new CompletableFuture<>();
-  private volatile boolean wasSeenChanged;
+  private volatile Optional<Seen> first = Optional.empty();
+
+  private record Seen(Optional<KeyVersion> version, long unixMillis) {}
 
   public WatchedKey(Store store, Bytes key) {
     this.store = store;
@@ -36,51 +31,27 @@ public final class WatchedKey {
     return key;
   }
 
-  /** Reads the version with which later ones are compared. */
-  public void begin(Store current) {
-    version.complete(versionIn(current));
+  /** Reads the versions with which later ones are compared. If that fails, no key is watched. */
+  public static void begin(List<WatchedKey> keys, Store current) {
+    List<Seen> seen = Store.inParallel(keys, each -> each.seenIn(current));
+    for (int i = 0; i < keys.size(); i++) {
+      keys.get(i).first = Optional.of(seen.get(i));
+    }
   }
 
-  /** Returns whether the key is unchanged since {@link #begin}; false if that call failed. */
+  public boolean hasBegun() {
+    return first.isPresent();
+  }
+
+  /** Returns whether the key is unchanged since {@link #begin}. */
   public boolean isUnchangedIn(Store current) {
-    return !wasSeenChanged && version.isDone() && version.resultNow().equals(versionIn(current));
+    Seen before = first.orElseThrow();
+    Seen now = seenIn(current);
+    return now.version.equals(before.version) && now.unixMillis - before.unixMillis < MAX_MILLIS;
   }
 
-  private Optional<KeyVersion> versionIn(Store current) {
-    return current.read(key, Wanted.VALUES, step -> step.key(key).version());
-  }
-
-  /** Runs a read of only this key, and notes in the same atomic step whether it has changed. */
-  Reply readAndCheck(Store current, Wanted wanted, Function<Store, Reply> read) {
-    try {
-      Map.Entry<Boolean, Reply> seen =
-          current.read(
-              key,
-              wanted.and(Wanted.VALUES),
-              step ->
-                  Map.entry(
-                      fitsAndIsUnchangedIn(step),
-                      ErrorReplyException.replyUnlessRefused(() -> read.apply(step))));
-      if (!seen.getKey()) {
-        wasSeenChanged = true;
-      }
-      return seen.getValue();
-    } catch (KeyTooLargeException _) {
-      Reply reply = read.apply(current);
-      if (!fitsAndIsUnchangedIn(current)) {
-        wasSeenChanged = true;
-      }
-      return reply;
-    }
-  }
-
-  /** The key fitted into one step at {@link #begin}, so it has changed if it no longer does. */
-  private boolean fitsAndIsUnchangedIn(Store current) {
-    try {
-      return isUnchangedIn(current);
-    } catch (KeyTooLargeException _) {
-      wasSeenChanged = true;
-      return false;
-    }
+  private Seen seenIn(Store current) {
+    return current.read(
+        key, Wanted.STAMP, step -> new Seen(step.key(key).version(), step.nowUnixMillis()));
   }
 }

@@ -212,11 +212,19 @@ public final class NamespaceOperations {
   /** Runs {@code function} on a snapshot of a key; blocks. */
   public DraftRun readKey(Bytes key, Wanted wanted, Consumer<KeyDraft> function) {
     MapKey mapKey = new MapKey(namespace, key);
-    CombinedSteps.Step step = new CombinedSteps.Step(wanted, codec, function);
-    CombinedSteps steps = combine(List.of(step));
+    CombinedSteps steps = combine(wanted, function);
     KeyLoad load = new KeyLoad(mapKey, steps, wanted, updates().keyGuesses());
     LoadEffect first = SharedReads.canShare(wanted) ? load.startShared() : load.start();
     return new KeyLoader(this, updates(), mapKey, load).runFrom(first).run();
+  }
+
+  /** Returns a new sender of ordered updates. */
+  public OrderedUpdates orderedUpdates() {
+    return new OrderedUpdates(withMajorityReads(), updates());
+  }
+
+  CombinedSteps combine(Wanted wanted, Consumer<KeyDraft> function) {
+    return combine(List.of(new CombinedSteps.Step(wanted, codec, function)));
   }
 
   SharedReads sharedReads() {

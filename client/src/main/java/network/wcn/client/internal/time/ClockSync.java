@@ -81,6 +81,7 @@ public final class ClockSync implements NetworkTime {
   private volatile boolean hasReceivedTime;
   private volatile Duration maxTtl = TimeToLive.MAX;
   private volatile boolean hasAtomicKeys;
+  private volatile boolean hasOneReplica;
 
   /** True until some node has reported its time, or has shown that it cannot. */
   private volatile boolean awaitsFirstResponse = true;
@@ -152,6 +153,11 @@ public final class ClockSync implements NetworkTime {
     }
     refreshIfDue();
     return hasAtomicKeys;
+  }
+
+  @Override
+  public boolean hasOneReplica() {
+    return hasOneReplica;
   }
 
   @Override
@@ -278,6 +284,7 @@ public final class ClockSync implements NetworkTime {
     CompletableFuture<?> noted =
         answer.thenAccept(response -> {
           maxTtl = TimeCodec.decodeMaxTtl(response);
+          hasOneReplica = TimeCodec.decodeHasOneReplica(response);
           // Native mode is permanent, even if some nodes do not report it yet.
           if (TimeCodec.decodeIsNative(response)) {
             onNativeMode();

@@ -50,4 +50,9 @@ public interface NetworkTime {
    * Notes that the view, or the refusal of a node, has shown that the network is in native mode.
    */
   default void onNativeMode() {}
+
+  /** Returns whether one database holds all keys, as far as nodes have reported. Never blocks. */
+  default boolean hasOneReplica() {
+    return false;
+  }
 }

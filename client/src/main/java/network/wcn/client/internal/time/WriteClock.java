@@ -115,4 +115,9 @@ public final class WriteClock {
   public RequestId nextRequestId(RecordKey key) {
     return new RequestId(nextVersion(key), random.nextLong());
   }
+
+  /** See {@link NetworkTime#hasOneReplica}. */
+  public boolean hasOneReplica() {
+    return time.hasOneReplica();
+  }
 }

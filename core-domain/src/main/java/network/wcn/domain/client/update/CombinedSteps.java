@@ -55,6 +55,11 @@ public final class CombinedSteps {
     return new CombinedSteps(queued, maxTtl, limits);
   }
 
+  /** Returns whether the first step may replace the key, whatever it holds. */
+  boolean mayBeBlind() {
+    return steps.getFirst().wanted.equals(Wanted.NOTHING);
+  }
+
   int count() {
     return steps.size();
   }
@@ -63,11 +68,11 @@ public final class CombinedSteps {
     return new CombinedSteps(steps.subList(0, steps.size() / 2), maxTtl, limits);
   }
 
-  Wanted wanted() {
+  public Wanted wanted() {
     return Wanted.allOf(steps.stream().map(Step::wanted).toList());
   }
 
-  DraftRun runOn(LoadedKey state) {
+  public DraftRun runOn(LoadedKey state) {
     return DraftRun.of(() -> limits.newDraft(state, steps.getFirst().codec, maxTtl), steps);
   }
 }

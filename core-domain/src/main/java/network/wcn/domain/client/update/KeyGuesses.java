@@ -3,6 +3,7 @@ package network.wcn.domain.client.update;
 import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;
@@ -47,6 +48,18 @@ public final class KeyGuesses {
         .orElseGet(() -> Optional.of(LoadedKey.guess(key, Optional.empty())))
         .flatMap(last -> atReplicaTime(last, now))
         .filter(guess -> backoffOf(guess).tryGuess());
+  }
+
+  /**
+   * Returns the run of steps that {@linkplain KeyDraft#replacesKey replace the key}, and so need no
+   * guess.
+   */
+  public Optional<DraftRun> runBlindly(MapKey key, CombinedSteps steps, ClientTime now) {
+    return steps.mayBeBlind()
+        ? atReplicaTime(LoadedKey.guess(key, Optional.empty()), now)
+            .map(steps::runOn)
+            .filter(run -> run.missing().isEmpty() && run.draft().replacesKey())
+        : Optional.empty();
   }
 
   boolean knowsReplicaTime(ClientTime now) {
@@ -94,7 +107,7 @@ public final class KeyGuesses {
   }
 
   /** Learns the replicas' time from a snapshot that this client has read. */
-  void onSnapshot(KeySnapshot snapshot, ClientTime sent, ClientTime received) {
+  public void onSnapshot(KeySnapshot snapshot, ClientTime sent, ClientTime received) {
     replicaClock.onSnapshot(snapshot.unixMillis(), sent, received);
   }
 
@@ -116,7 +129,7 @@ public final class KeyGuesses {
   }
 
   /** Stops guessing {@code key} until its state is known again. */
-  void markUnknown(MapKey key) {
+  public void markUnknown(MapKey key) {
     put(key, Optional.empty());
   }
 

@@ -71,7 +71,7 @@ public final class KeyUpdater {
   /**
    * A write that rests on a guess is in flight.
    *
-   * @param cached the guess, unless it came from the nearest replica
+   * @param cached the guess, if it came from the cache
    */
   private record WritingGuess(
       Optional<LoadedKey> cached, DraftRun run, UpdateEffect.WriteGuess write, ClientTime start)
@@ -115,6 +115,10 @@ public final class KeyUpdater {
       return new UpdateEffect.MustRead();
     }
     Idle unused = expect(Idle.class);
+    Optional<DraftRun> blind = guesses.runBlindly(key, steps, now);
+    if (blind.isPresent()) {
+      return writeGuess(Optional.empty(), blind.get(), Optional.empty(), now);
+    }
     Optional<LoadedKey> guess = guesses.guess(key, now);
     if (guess.isEmpty()) {
       return mustRead(Wanted.NOTHING, Optional.empty(), guesses.knowsReplicaTime(now));

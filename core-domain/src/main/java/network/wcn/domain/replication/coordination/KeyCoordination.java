@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -262,12 +263,27 @@ final class KeyCoordination extends Proposer {
                 votes.promises().values().stream()
                     .map(Promise::horizon)
                     .reduce(RecordVersion.NONE, RecordVersion::max);
-            decide(KeyState.of(log, view, time, horizon, context.releases().isNative()), votes);
+            stamp(KeyState.of(log, view, time, horizon, context.releases().isNative()), votes);
           } else {
             viewUnixMillis = time.nowMillis();
             prepareAgain();
           }
         });
+  }
+
+  private void stamp(KeyState state, BallotRound votes) {
+    if (selection.hasStamp()) {
+      MapReadCoordination count =
+          MapReadCoordination.ofSummary(selection.key(), state.nowMillis(), context);
+      run(
+          count,
+          answer -> {
+            isSlow |= ((Answer.Cardinality) answer).count() > KeySelection.MAX_MAP_FIELDS;
+            decide(state.withStamp(count.summary()), votes);
+          });
+    } else {
+      decide(state, votes);
+    }
   }
 
   private void decide(KeyState state, BallotRound votes) {

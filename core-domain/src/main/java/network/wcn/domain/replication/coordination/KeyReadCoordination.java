@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -78,7 +79,9 @@ final class KeyReadCoordination extends ParentCoordination {
   private int timerId = NO_TIMER;
   private boolean isWaitingForClocks;
   private boolean hasWaitedForClocks;
-  private boolean isReadingUnderBallot;
+
+  /** Whether a nested step gives the answer. */
+  private boolean hasLastStep;
 
   KeyReadCoordination(Operation.ReadKey read, CoordinationContext context) {
     super(context);
@@ -115,10 +118,7 @@ final class KeyReadCoordination extends ParentCoordination {
 
   @Override
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
-    if (nested.onReply(call, reply)
-        || calls.isAnswered()
-        || isReadingUnderBallot
-        || call.round() != round) {
+    if (nested.onReply(call, reply) || calls.isAnswered() || hasLastStep || call.round() != round) {
       return;
     }
     if (reply.metadata().orElse(null) instanceof OfKey metadata) {
@@ -184,8 +184,31 @@ final class KeyReadCoordination extends ParentCoordination {
     } else if (time.needsDecision(view, decidedAt.getMin())) {
       readUnderBallot();
     } else {
-      calls.answer(time.snapshotOf(view));
+      answer(
+          view,
+          time,
+          Collections.max(agreeing, Comparator.comparing(reply -> reply.log().accepted())).log());
     }
+  }
+
+  /**
+   * A stamp need not be taken at one moment: if a later one equals it, none of its parts has
+   * changed.
+   */
+  private void answer(KeyView view, KeyTime time, LogStatus log) {
+    if (!selection.hasStamp()) {
+      calls.answer(time.snapshotOf(view, /* stamp= */ 0));
+      return;
+    }
+    hasLastStep = true;
+    MapReadCoordination count =
+        MapReadCoordination.ofSummary(selection.key(), time.nowMillis(), context);
+    run(
+        count,
+        unused ->
+            calls.answer(
+                time.snapshotOf(
+                    view, count.summary().stampOf(view, log.latest(), time.nowMillis()))));
   }
 
   private void awaitClocks() {
@@ -252,7 +275,7 @@ final class KeyReadCoordination extends ParentCoordination {
 
   @Override
   void wakeUp(int firedTimerId) {
-    if (nested.wakeUp(firedTimerId) || calls.isAnswered() || isReadingUnderBallot) {
+    if (nested.wakeUp(firedTimerId) || calls.isAnswered() || hasLastStep) {
       return;
     }
     if (firedTimerId == round) {
@@ -287,7 +310,7 @@ final class KeyReadCoordination extends ParentCoordination {
   }
 
   private void readUnderBallot() {
-    isReadingUnderBallot = true;
+    hasLastStep = true;
     ReadPlan plan = context.plan();
     Duration hedgeDelay = Collections.max(List.of(plan.hedgeDelay(), MIN_HEDGE_DELAY));
     KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), /* decidedAtMillis= */ 0);
@@ -298,7 +321,8 @@ final class KeyReadCoordination extends ParentCoordination {
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)
               && refusal.kind() == Refusal.Kind.DISK_FULL
-              && time.isKnown()) {
+              && time.isKnown()
+              && !selection.hasStamp()) {
             nested.begin(new KeyReadWithoutBallot(selection, time, context), calls::answer);
           } else {
             calls.answer(response);

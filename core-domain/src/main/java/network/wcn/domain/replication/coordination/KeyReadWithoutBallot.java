@@ -94,7 +94,7 @@ final class KeyReadWithoutBallot extends ParentCoordination {
       calls.answer(
           view.hasExpiredRecordAt(time.nowMillis())
               ? StorageResponse.of(Refusal.diskFull())
-              : time.snapshotOf(view));
+              : time.snapshotOf(view, /* stamp= */ 0));
     } else if (attempts < MAX_ATTEMPTS && latestBallot.filter(this::isComplete).isPresent()) {
       readRecords(latestBallot.get());
     } else if (calls.awaitedReplicas(round).isEmpty()) {

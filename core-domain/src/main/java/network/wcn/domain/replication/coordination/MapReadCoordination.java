@@ -12,6 +12,8 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
@@ -65,6 +67,15 @@ final class MapReadCoordination extends ParentCoordination {
     this.result = new MergedFields(read);
     this.cursor = read instanceof Operation.HScan scan ? scan.cursor() : Optional.empty();
     this.failures = new Failures(replicas.size());
+  }
+
+  /** Returns the count that an atomic step at the given time makes for its {@link #summary}. */
+  static MapReadCoordination ofSummary(MapKey map, long unixMillis, CoordinationContext context) {
+    return new MapReadCoordination(new Operation.HCard(map), OptionalLong.of(unixMillis), context);
+  }
+
+  MapSummary summary() {
+    return result.summary();
   }
 
   private boolean isCount() {
@@ -160,6 +171,7 @@ final class MapReadCoordination extends ParentCoordination {
   private void accept(PageCopy agreed) {
     if (isCount()) {
       result.addCount(agreed.liveCount());
+      agreed.digest().ifPresent(digest -> result.addSummary(digest.summary()));
       continueAfter(agreed.until());
     } else {
       calls.answer(
@@ -190,6 +202,7 @@ final class MapReadCoordination extends ParentCoordination {
         response -> {
           if (response instanceof StorageResponse.Succeeded(Answer.Page(var merged), var unused)) {
             merged.entries().forEach(result::add);
+            result.addSummary(new MapSummary(0, page.highest()));
             continueAfter(page.until());
           } else {
             // A short page is still a valid answer.

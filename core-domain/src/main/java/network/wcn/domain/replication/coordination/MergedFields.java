@@ -6,6 +6,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.PageLimits;
 
@@ -17,6 +18,7 @@ final class MergedFields {
   private long count;
   private long sizeBytes;
   private boolean isFull;
+  private MapSummary summary = MapSummary.EMPTY;
 
   MergedFields(Operation.MapRead read) {
     this.isPage = read instanceof Operation.HScan;
@@ -29,6 +31,9 @@ final class MergedFields {
   /** Adds the next live field, if it fits. */
   void add(MapEntry entry) {
     count++;
+    addSummary(
+        new MapSummary(
+            MapSummary.hashOf(entry.field(), entry.record().version()), entry.record().version()));
     sizeBytes += (long) entry.field().size() + entry.record().value().size();
     isFull |=
         isPage && (count > maxCount || (count > 1 && sizeBytes > PageLimits.DEFAULT.maxBytes()));
@@ -39,6 +44,14 @@ final class MergedFields {
 
   void addCount(long liveFields) {
     count += liveFields;
+  }
+
+  void addSummary(MapSummary part) {
+    summary = summary.and(part);
+  }
+
+  MapSummary summary() {
+    return summary;
   }
 
   /**

@@ -79,6 +79,7 @@ final class NearestReadCoordination extends ParentCoordination {
       return Optional.of(answer);
     }
     if (metadata.orElse(null) instanceof OfKey key
+        && !selection.hasStamp()
         && key.view().covers(selection)
         && key.view().servesAt(key.clockUnixMillis())
         && key.log().holds() != LogStatus.Holds.SOME) {

@@ -22,6 +22,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.FieldOrder;
 import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
@@ -74,6 +75,14 @@ final class PageMerge extends ParentCoordination {
   /** Returns the last field that the answer covers; empty if it reaches the map's end. */
   Optional<Bytes> until() {
     return until;
+  }
+
+  /** Returns the highest version that a replica has met, also in a deleted field. */
+  RecordVersion highest() {
+    return copies.values().stream()
+        .flatMap(copy -> copy.digest().stream())
+        .map(digest -> digest.summary().highest())
+        .reduce(RecordVersion.NONE, RecordVersion::max);
   }
 
   private ReplicaRequest.ReadPage request() {

@@ -110,7 +110,8 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
                     ? RecordVersion.NONE
                     : state.orElseThrow().header().payloadVersion(),
                 log.map(known -> known.heldBy(records::readHeader)).orElse(LogStatus.Holds.SOME),
-                log.map(KeyLog::decidedAtMillis).orElse(0L)),
+                log.orElse(KeyLog.EMPTY).decidedAtMillis(),
+                log.orElse(KeyLog.EMPTY).latest()),
             encoded,
             new KeyViewReader(
                     prepare.selection(),

@@ -13,7 +13,10 @@ public record KeyRead(KeySelection selection) implements KeyStep {
 
   @Override
   public Proposal decide(KeyState state, Optional<ScannedFields> found) {
-    return new Proposal(
-        new KeyWrites(selection, state).toLog(), state.time().snapshotOf(state.view()));
+    KeyLog log = new KeyWrites(selection, state).toLog();
+    // A recorded expiry changes the stamp.
+    return selection.hasStamp() && !log.writes().isEmpty()
+        ? new Proposal(log, Optional.empty())
+        : new Proposal(log, state.time().snapshotOf(state.view(), state.stamp()));
   }
 }

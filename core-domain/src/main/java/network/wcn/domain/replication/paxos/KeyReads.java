@@ -73,7 +73,8 @@ public final class KeyReads {
             new LogStatus(
                 accepted,
                 isStable ? holds : LogStatus.Holds.SOME,
-                log.map(KeyLog::decidedAtMillis).orElse(0L));
+                log.orElse(KeyLog.EMPTY).decidedAtMillis(),
+                log.orElse(KeyLog.EMPTY).latest());
         return ReplicaMessages.reply(
             new ReplicaMetadata.OfKey(view.get(), status, clockUnixMillis));
       }

@@ -1,8 +1,10 @@
 package network.wcn.domain.replication.paxos;
 
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.MapSummary;
 
 /**
  * What a proposer knows of a key once a quorum has promised.
@@ -13,7 +15,12 @@ import network.wcn.domain.replication.KeyView;
  * @param horizon as in {@link ReplicaMetadata.Promise}
  */
 public record KeyState(
-    KeyLog log, KeyView view, KeyTime time, RecordVersion earliest, RecordVersion horizon) {
+    KeyLog log,
+    KeyView view,
+    KeyTime time,
+    RecordVersion earliest,
+    RecordVersion horizon,
+    long stamp) {
   /** Versions are backdated, so that a plain write wins if it races with an atomic one. */
   private static final long LAG_MILLIS = 300_000;
 
@@ -27,7 +34,12 @@ public record KeyState(
       KeyLog log, KeyView view, KeyTime time, RecordVersion horizon, boolean isNative) {
     long earliestMillis = time.nowMillis() - (isNative ? LAG_MILLIS : COMPATIBLE_LAG_MILLIS);
     return new KeyState(
-        log, view, time, new RecordVersion(Math.max(1, earliestMillis * 1_000)), horizon);
+        log,
+        view,
+        time,
+        new RecordVersion(Math.max(1, earliestMillis * 1_000)),
+        horizon,
+        /* stamp= */ 0);
   }
 
   public long nowMillis() {
@@ -37,5 +49,15 @@ public record KeyState(
   /** Returns the map's state. If its TTL has passed, the step makes that final. */
   public MapState map() {
     return view.mapAt(nowMillis());
+  }
+
+  /** Returns this state with the {@linkplain KeySnapshot#stamp stamp} of the key. */
+  public KeyState withStamp(MapSummary map) {
+    return new KeyState(
+        log, view, time, earliest, horizon, map.stampOf(view, log.latest(), nowMillis()));
+  }
+
+  KeySnapshot snapshotAt(long unixMillis) {
+    return view.snapshotAt(unixMillis).withStamp(stamp);
   }
 }

@@ -4,6 +4,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 
 /**
  * The time at which an atomic step runs.
@@ -21,7 +22,7 @@ public record KeyTime(long nowMillis, long reachedMillis) {
   /** The refusal if the clocks that have answered are too far apart to tell the time. */
   public static final Refusal UNKNOWN =
       Refusal.network(
-          "the replicas' clocks differ by over a minute, and too few have answered to tell which is right");
+          "the replicas' clocks differ, and too few have answered to tell which is right");
 
   /**
    * Returns the time, which is not before that of the key's previous step. That time is ignored
@@ -39,10 +40,15 @@ public record KeyTime(long nowMillis, long reachedMillis) {
     return reachedMillis - nowMillis <= MAX_GAP_MILLIS;
   }
 
-  /** Returns what a client reads. */
-  public StorageResponse snapshotOf(KeyView view) {
-    return StorageResponse.of(
-        new Answer.Snapshot(view.snapshotAt(view.unchangedUntil(nowMillis, reachedMillis))));
+  /**
+   * Returns what a client reads. If the clocks disagree on whether a record has expired, a new TTL
+   * might count from too early a time, so that is refused.
+   */
+  public StorageResponse snapshotOf(KeyView view, long stamp) {
+    long unixMillis = view.unchangedUntil(nowMillis, reachedMillis);
+    return reachedMillis - unixMillis > ReplicaClocks.USUAL_GAP_MILLIS
+        ? StorageResponse.of(UNKNOWN)
+        : StorageResponse.of(new Answer.Snapshot(view.snapshotAt(unixMillis).withStamp(stamp)));
   }
 
   /**

@@ -24,12 +24,38 @@ import network.wcn.domain.replication.admission.RequestLimits;
 
 /** Decides an atomic update of a key: checks its condition, and applies its change. */
 public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
-  /** A quota check also needs the sizes of values. */
+  /** A quota check also needs the sizes of values, and a replacement whether there is a map. */
   @Override
   public KeySelection selection() {
-    return request.refusalOfGrowth().isPresent()
-        ? request.selection().withValues(true)
-        : request.selection();
+    KeySelection named = request.selection();
+    KeySelection all =
+        request.change().replacesKey()
+            ? new KeySelection(
+                named.key(),
+                named.fields(),
+                named.hasValues(),
+                /* leadingCount= */ 0,
+                /* probes= */ true)
+            : named;
+    return request.refusalOfGrowth().isPresent() ? all.withValues(true) : all;
+  }
+
+  /** A replacement deletes the map that it finds, and not the one that its client has assumed. */
+  private Optional<KeyChange.HeaderEdit> headerEdit(KeyState state) {
+    if (!request.change().replacesKey()) {
+      return request.change().header();
+    }
+    KeyView view = state.view();
+    boolean hasNoMap =
+        view.end() == KeyView.End.END_OF_MAP
+            && view.leading().isEmpty()
+            && !state.map().header().isSet()
+            && state.map().ttl().isEmpty();
+    return hasNoMap
+        ? Optional.empty()
+        : Optional.of(
+            new KeyChange.HeaderEdit(
+                /* isSet= */ false, Expiration.NEVER, /* clearsFields= */ true, Optional.empty()));
   }
 
   /** Returns the time that the request has assumed, unless that is far off. */
@@ -62,7 +88,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
   }
 
   private Optional<FieldFilter> filterForChange(KeyState state) {
-    Optional<KeyChange.HeaderEdit> edit = request.change().header();
+    Optional<KeyChange.HeaderEdit> edit = headerEdit(state);
     if (edit.filter(KeyChange.HeaderEdit::clearsFields).isPresent()) {
       return Optional.of(new FieldFilter.All());
     }
@@ -83,9 +109,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
         .map()
         .ttl()
         .filter(ttl ->
-            request
-                .change()
-                .header()
+            headerEdit(state)
                 .map(edit ->
                     ttl.expiration().isDefault()
                         && !edit.clearsFields()
@@ -111,11 +135,13 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
       }
     }
     KeyLog log = writes.toLog();
-    return log.applied(request.id(), request.turn(), log.latest());
+    // An update that writes nothing needs a version too, because none stands for a conflict.
+    return log.applied(
+        request.id(), request.turn(), log.latest().isNone() ? state.earliest() : log.latest());
   }
 
   private void editHeader(KeyState state, Optional<ScannedFields> found, KeyWrites writes) {
-    Optional<KeyChange.HeaderEdit> edit = request.change().header();
+    Optional<KeyChange.HeaderEdit> edit = headerEdit(state);
     if (edit.isEmpty() && found.isEmpty()) {
       return;
     }
@@ -160,13 +186,14 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
       return Optional.of(new Proposal(state.log().withoutWrites(), earlier.get()));
     }
     KeyCondition condition = request.condition();
-    KeySnapshot now = state.view().snapshotAt(state.nowMillis());
+    KeySnapshot now = state.snapshotAt(state.nowMillis());
     // The request's TTLs count from the time that it has assumed.
     boolean holds =
-        !request.change().isEmpty()
+        condition.after().isEmpty()
             && condition.unixMillis() <= state.time().reachedMillis() + KeyTime.SKEW_MILLIS
-            && condition.holdsFor(now)
-            && condition.holdsFor(state.view().snapshotAt(condition.unixMillis()));
+            && (request.change().replacesKey()
+                || (condition.holdsFor(now)
+                    && condition.holdsFor(state.snapshotAt(condition.unixMillis()))));
     Optional<StorageResponse> response =
         holds
             ? request
@@ -208,6 +235,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
                 .isPresent()
             || !snapshot.leading().isEmpty()
             || snapshot.named().stream().skip(1).anyMatch(Optional::isPresent);
-    return grownBytes > 0 || (request.change().header().isPresent() && !hasMap);
+    return grownBytes > 0
+        || (request.change().header().isPresent() && !request.change().replacesKey() && !hasMap);
   }
 }

@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
@@ -51,7 +53,7 @@ public record LocalKeyDecision(
   @Override
   public Result decide(Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changed) {
     RecordReader records = new BatchReader(database.records(), stored, changed);
-    KeyStep step = stepOf(request.operation());
+    KeyStep step = stepOf(withoutAppliedPredecessor(stored));
     MapKey key = step.selection().key();
     Optional<StoredRecord> state = stored.apply(KeyLog.stateKey(key));
     Optional<KeyLog> log =
@@ -80,5 +82,26 @@ public record LocalKeyDecision(
     return KeyAcceptor.commit(key, chosen, chosen.withoutWrites().stateAt(ballot), stored)
         .map(incoming -> new Result(incoming, proposal.get().response().orElseThrow()))
         .orElse(UNDECIDED);
+  }
+
+  /**
+   * Returns the operation, without the condition that an earlier update was applied if that holds.
+   */
+  private Operation withoutAppliedPredecessor(Function<RecordKey, Optional<StoredRecord>> stored) {
+    return request.operation() instanceof Operation.UpdateKey update
+            && update.condition().after().filter(earlier -> wasApplied(earlier, stored)).isPresent()
+        ? update.with(update.condition().withAfter(Optional.empty()), update.change())
+        : request.operation();
+  }
+
+  private boolean wasApplied(
+      KeyCondition.Earlier earlier, Function<RecordKey, Optional<StoredRecord>> stored) {
+    return KeyLog.of(
+            earlier.key(),
+            KeyLog.encodedIn(stored.apply(KeyLog.stateKey(earlier.key()))),
+            clockUnixMillis / 1_000)
+        .flatMap(log -> log.earlierAnswer(earlier.id()))
+        .filter(answer -> answer.outcome() == Answer.Decided.Outcome.APPLIED)
+        .isPresent();
   }
 }

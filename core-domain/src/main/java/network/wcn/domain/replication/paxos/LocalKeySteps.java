@@ -1,15 +1,19 @@
 package network.wcn.domain.replication.paxos;
 
 import java.util.Optional;
+import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.record.FieldFilter;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.reads.FieldScanner;
 import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.replication.reads.StorageReads;
 
 /**
  * Decides a {@link KeyStep} on a store that has no other replica and no concurrent requests.
@@ -28,26 +32,40 @@ public record LocalKeySteps(
                 first.servesAt(time.nowMillis())
                     ? Optional.of(first)
                     : view(step, time.nowMillis()));
-    if (view.isEmpty()) {
-      return Optional.empty();
-    }
-    KeyState state =
-        KeyState.of(
-            log,
-            view.get(),
-            time,
-            RecordLogs.horizonOf(selection, step.detail(), records),
-            isNative);
+    Optional<KeyState> state =
+        view.map(found ->
+            KeyState.of(
+                log,
+                found,
+                time,
+                RecordLogs.horizonOf(selection, step.detail(), records),
+                isNative));
+    return (selection.hasStamp()
+            ? state.flatMap(known -> summary(selection.key(), known).map(known::withStamp))
+            : state)
+        .flatMap(known -> decide(step, known));
+  }
+
+  private Optional<MapSummary> summary(MapKey key, KeyState state) {
+    return new StorageReads(records, limits(), () -> MissingShards.NONE, () -> false)
+        .summary(key, state.nowMillis());
+  }
+
+  private PageLimits limits() {
+    return new PageLimits(
+        KeySelection.MAX_MAP_FIELDS, RequestLimits.MAX_RECORD_BYTES, maxScannedFields);
+  }
+
+  private Optional<KeyStep.Proposal> decide(KeyStep step, KeyState state) {
     Optional<FieldFilter> filter = step.filter(state);
     if (filter.isEmpty()) {
       return Optional.of(step.decide(state, Optional.empty()));
     }
     ReplicaMetadata.OfFields answer =
         FieldScanner.scan(
-            new ReplicaRequest.ScanFields(selection.key(), filter.get(), Optional.empty()),
+            new ReplicaRequest.ScanFields(step.selection().key(), filter.get(), Optional.empty()),
             records,
-            new PageLimits(
-                KeySelection.MAX_MAP_FIELDS, RequestLimits.MAX_RECORD_BYTES, maxScannedFields));
+            limits());
     ScannedFields found = ScannedFields.none(filter.get()).and(answer);
     return found.needsRest() && answer.resumeAfter().isPresent()
         ? Optional.empty()

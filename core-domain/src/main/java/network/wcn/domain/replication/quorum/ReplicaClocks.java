@@ -16,7 +16,7 @@ public final class ReplicaClocks {
   public static final Duration MAX_WAIT = Duration.ofMillis(300);
 
   /** Replies can be this far apart because of latency alone. */
-  private static final long USUAL_GAP_MILLIS = 250;
+  public static final long USUAL_GAP_MILLIS = 250;
 
   private final MajorityQuorum set;
   private final long[] sorted;

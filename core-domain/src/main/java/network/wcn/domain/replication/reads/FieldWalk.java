@@ -11,6 +11,7 @@ import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 
@@ -27,6 +28,7 @@ public final class FieldWalk implements FieldVisitor {
   private final Predicate<StoredField> ofDead;
   private final Map<Long, Long> deadSums = new HashMap<>(0);
   private long lastExpiredMillis;
+  private RecordVersion highest = RecordVersion.NONE;
   private boolean isStopped;
 
   /**
@@ -62,6 +64,7 @@ public final class FieldWalk implements FieldVisitor {
 
   @Override
   public boolean visit(Bytes field, RecordHeader stored, int size, Supplier<Bytes> payload) {
+    highest = highest.max(stored.version());
     if (map.shows(stored, unixMillis)) {
       isStopped = !ofLive.visit(field, stored, size, payload);
     } else if (map.header().hides(stored)) {
@@ -95,6 +98,11 @@ public final class FieldWalk implements FieldVisitor {
 
   public DeadFields dead() {
     return new DeadFields(firstPeriod, deadSums);
+  }
+
+  /** Returns the highest version that the walk has met. */
+  RecordVersion highest() {
+    return highest;
   }
 
   /** Returns the latest expiration that has hidden a field, or 0. */

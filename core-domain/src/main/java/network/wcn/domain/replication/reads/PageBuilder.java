@@ -9,11 +9,11 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
-import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -34,6 +34,7 @@ final class PageBuilder {
   private long count;
   private long bytes;
   private long hash;
+  private long liveSum;
   private Optional<Bytes> last = Optional.empty();
 
   /** Begins a page of at most {@code maxCount} live fields. */
@@ -63,11 +64,14 @@ final class PageBuilder {
     count++;
     last = Optional.of(field);
     Bytes value = usesValue ? payload.get() : Bytes.empty();
+    long ofVersion = MapSummary.hashOf(field, header.version());
+    liveSum += ofVersion;
     // Two writes may carry one version.
     hash +=
         Hashing.xxh3_64()
-            .hashLongLongToLong(
-                DeadFields.hashOf(field, header),
+            .hashLongLongLongToLong(
+                ofVersion,
+                header.valueVersion().micros(),
                 Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
     if (wanted.detail() != Detail.DIGEST) {
       Expiration expiration =
@@ -107,6 +111,7 @@ final class PageBuilder {
         hash + walk.headerHash(),
         walk.isStopped() ? last : Optional.empty(),
         walk.dead(),
-        listedDead);
+        listedDead,
+        new MapSummary(liveSum, walk.highest()));
   }
 }

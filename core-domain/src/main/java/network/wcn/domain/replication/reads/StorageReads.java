@@ -21,6 +21,7 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
@@ -130,6 +131,20 @@ public record StorageReads(
             ? new Answer.Page(built.page())
             : new Answer.Cardinality(digest.liveCount()),
         Optional.of(digest));
+  }
+
+  /** Returns the summary of a map, unless that has more fields than one segment of a count. */
+  public Optional<MapSummary> summary(MapKey map, long unixMillis) {
+    ReplicaMetadata.OfPage counted =
+        build(
+                map,
+                Optional.empty(),
+                plain(/* isCount= */ true),
+                limits.maxCounted(),
+                limits,
+                unixMillis)
+            .digest();
+    return Optional.of(counted.summary()).filter(unused -> counted.until().isEmpty());
   }
 
   private static RequestTrailer.Page plain(boolean isCount) {

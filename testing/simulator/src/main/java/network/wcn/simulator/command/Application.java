@@ -21,6 +21,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.replication.quorum.NearestRead;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.run.Thresholds;
@@ -97,10 +98,9 @@ final class Application implements NetworkTime {
    *
    * @param onReading is told each time from which a command's TTLs may count, in Unix milliseconds
    */
-  Gateway open(Namespace namespace, boolean hasLinearizableStrings, LongConsumer onReading) {
+  Gateway open(Namespace namespace, LongConsumer onReading) {
     return open(
         namespace,
-        hasLinearizableStrings,
         onReading,
         operation -> send(operation, /* isGuess= */ false),
         operation -> send(operation, /* isGuess= */ NearestRead.appliesTo(operation)));
@@ -109,15 +109,13 @@ final class Application implements NetworkTime {
   /** Like the other overload, but {@code network} answers the operations. */
   Gateway open(
       Namespace namespace,
-      boolean hasLinearizableStrings,
       LongConsumer onReading,
       Function<Operation, CompletableFuture<Answer>> network) {
-    return open(namespace, hasLinearizableStrings, onReading, network, network);
+    return open(namespace, onReading, network, network);
   }
 
   private Gateway open(
       Namespace namespace,
-      boolean hasLinearizableStrings,
       LongConsumer onReading,
       Function<Operation, CompletableFuture<Answer>> network,
       Function<Operation, CompletableFuture<Answer>> nearest) {
@@ -136,8 +134,7 @@ final class Application implements NetworkTime {
           onReading.accept(unixMillis());
           return unixMillis();
         },
-        defaultTtl,
-        hasLinearizableStrings);
+        defaultTtl);
   }
 
   private static Function<Operation, CompletableFuture<Answer>> observed(
@@ -201,7 +198,10 @@ final class Application implements NetworkTime {
 
   /** The model lets TTLs count from the time of any read, so that time must be right. */
   private void checkTime(long readUnixMillis, long sentUnixNanos) {
-    long earlyMillis = (sentUnixNanos - world.clocks.maxSkewNanos()) / World.MILLI - readUnixMillis;
+    long earlyMillis =
+        (sentUnixNanos - world.clocks.maxSkewNanos()) / World.MILLI
+            - ReplicaClocks.USUAL_GAP_MILLIS
+            - readUnixMillis;
     if (world.kind == World.Kind.KEYS && earlyMillis > 0) {
       throw new SimulationException(
           Guarantee.COMMANDS_MATCH_THE_MODEL,

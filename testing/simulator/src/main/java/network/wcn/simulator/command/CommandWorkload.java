@@ -127,7 +127,8 @@ public final class CommandWorkload {
     if (world.chain.isFinalized()
         || world.scenario.isMixed()
         || periodsBeforeFinalizing-- > 0
-        || callerCount > 0) {
+        || callerCount > 0
+        || !areAllSettled()) {
       return false;
     }
     world.trace(() -> "the release is finalized");
@@ -295,5 +296,12 @@ public final class CommandWorkload {
             awaitCallers();
           }
         });
+  }
+
+  /** Returns whether {@code finalize} would go ahead. */
+  private boolean areAllSettled() {
+    return world.chain.keyspacesInUse().getFirst().members().stream()
+        .map(slot -> world.operator(slot).database)
+        .allMatch(database -> database.isUp() && database.gc.status().isSettled());
   }
 }

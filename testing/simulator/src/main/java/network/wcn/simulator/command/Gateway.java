@@ -56,11 +56,7 @@ final class Gateway {
   /** The commands that have had a reply which is no error. */
   final Set<String> answeredCommands = new TreeSet<>();
 
-  Gateway(
-      Records records,
-      LongSupplier unixMillis,
-      Duration defaultTtl,
-      boolean hasLinearizableStrings) {
+  Gateway(Records records, LongSupplier unixMillis, Duration defaultTtl) {
     this.records = records;
     this.stores =
         allowsNonAtomic ->
@@ -72,7 +68,6 @@ final class Gateway {
                     /* shortensTtls= */ false,
                     allowsNonAtomic,
                     /* separatesTypes= */ false,
-                    hasLinearizableStrings,
                     /* hasNearestReads= */ false));
     this.store = stores.apply(false);
     // With clocks that stand still, no script is slow, so none moves to a thread of its own.
@@ -140,7 +135,7 @@ final class Gateway {
       return work.run(_ -> {});
     }
     CompletableFuture<Function<Store, Reply>> remaining = new CompletableFuture<>();
-    single.get().start(remaining::complete);
+    single.get().start(remaining::complete, remaining::complete);
     return work.withSteps(Futures.await(remaining)).run(_ -> {});
   }
 }

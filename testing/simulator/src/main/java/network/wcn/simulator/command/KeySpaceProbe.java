@@ -56,7 +56,7 @@ final class KeySpaceProbe {
   void write(Application application) {
     Reply reply =
         application
-            .open(SimulatedChain.OF_KEY_SPACE, /* hasLinearizableStrings= */ false, _ -> {})
+            .open(SimulatedChain.OF_KEY_SPACE, _ -> {})
             .connect()
             .send(List.of("SET", Generator.KEY, "value"));
     SimulationException.require(

@@ -23,7 +23,6 @@ record KeyUse(
     boolean hasFieldTtls,
     boolean hasJavaClients,
     boolean hasAbandonedWrites,
-    boolean hasLinearizableStrings,
     Generator.Ttls ttls,
     List<Template> templates) {
   private static final List<KeyType> TYPES =
@@ -58,8 +57,6 @@ record KeyUse(
             || ((type == KeyType.HASH || type == KeyType.STRING) && random.nextInt(4) == 0);
     boolean hasTtls = allowsTtls && !hasJavaClients;
     boolean hasFieldTtls = hasTtls && hasAtomicKeys;
-    boolean hasLinearizableStrings =
-        type == KeyType.NONE || (hasAtomicKeys && random.nextBoolean());
     List<Template> templates = new ArrayList<>();
     for (Template template : Template.ALL) {
       boolean fitsType =
@@ -82,7 +79,6 @@ record KeyUse(
         hasFieldTtls,
         hasJavaClients,
         hasAbandonedWrites,
-        hasLinearizableStrings,
         hasAtomicKeys ? Generator.Ttls.draw(random) : Generator.Ttls.WITHOUT_ATOMIC_KEYS,
         templates);
   }
@@ -139,14 +135,11 @@ record KeyUse(
 
   private Step.Kind kindOf(Template.Kind kind, Features features) {
     if (!features.hasAtomicKeys) {
-      boolean writes = kind == Template.Kind.WRITE || kind == Template.Kind.PLAIN_WRITE;
-      return writes ? Step.Kind.PLAIN_WRITE : Step.Kind.PAGED_READ;
+      return kind == Template.Kind.WRITE ? Step.Kind.PLAIN_WRITE : Step.Kind.PAGED_READ;
     }
     return switch (kind) {
       case READ -> Step.Kind.ATOMIC_READ;
       case WRITE -> Step.Kind.ATOMIC_WRITE;
-      case PLAIN_READ -> hasLinearizableStrings ? Step.Kind.ATOMIC_READ : Step.Kind.PLAIN_READ;
-      case PLAIN_WRITE -> hasLinearizableStrings ? Step.Kind.ATOMIC_WRITE : Step.Kind.PLAIN_WRITE;
       case WHOLE_READ -> features.fitsOneStep ? Step.Kind.ATOMIC_READ : Step.Kind.PAGED_READ;
     };
   }
@@ -159,7 +152,7 @@ record KeyUse(
       reads.add(read("PEXPIRETIME key", Template.Kind.READ, features));
     }
     if (type == KeyType.STRING || type == KeyType.NONE) {
-      reads.add(read("GET key", Template.Kind.PLAIN_READ, features));
+      reads.add(read("GET key", Template.Kind.READ, features));
     }
     if (type == KeyType.HASH || type == KeyType.NONE) {
       reads.add(read("HGETALL key", Template.Kind.WHOLE_READ, features));

@@ -14,10 +14,6 @@ record Template(KeyType type, Kind kind, String text) {
   enum Kind {
     READ,
     WRITE,
-    /** A read of a string, which is atomic only if strings are linearizable. */
-    PLAIN_READ,
-    /** A write of a string, which is atomic only if strings are linearizable. */
-    PLAIN_WRITE,
     /** A read of all fields, which is atomic only if they fit into one step. */
     WHOLE_READ
   }
@@ -33,12 +29,12 @@ record Template(KeyType type, Kind kind, String text) {
           any(Kind.WRITE, "EXPIREAT key at-seconds condition"),
           any(Kind.WRITE, "PEXPIREAT key at-millis condition"),
           any(Kind.WRITE, "PERSIST key"),
-          string(Kind.PLAIN_READ, "GET|MGET|STRLEN key"),
-          string(Kind.PLAIN_READ, "GETRANGE key 0|1 1|5"),
-          string(Kind.PLAIN_WRITE, "SET|MSET key value"),
-          string(Kind.PLAIN_WRITE, "SET key value ttl"),
-          string(Kind.PLAIN_WRITE, "SETEX key seconds value"),
-          string(Kind.PLAIN_WRITE, "PSETEX key millis value"),
+          string(Kind.READ, "GET|MGET|STRLEN key"),
+          string(Kind.READ, "GETRANGE key 0|1 1|5"),
+          string(Kind.WRITE, "SET|MSET key value"),
+          string(Kind.WRITE, "SET key value ttl"),
+          string(Kind.WRITE, "SETEX key seconds value"),
+          string(Kind.WRITE, "PSETEX key millis value"),
           string(Kind.WRITE, "SET key value NX ttl"),
           string(Kind.WRITE, "SET key value NX|XX|GET ttl|KEEPTTL|"),
           string(Kind.WRITE, "SET key value IFEQ value ttl|KEEPTTL"),
@@ -91,7 +87,7 @@ record Template(KeyType type, Kind kind, String text) {
   }
 
   boolean writes() {
-    return kind == Kind.WRITE || kind == Kind.PLAIN_WRITE;
+    return kind == Kind.WRITE;
   }
 
   /** Returns whether the command can set a TTL, or is about TTLs. */

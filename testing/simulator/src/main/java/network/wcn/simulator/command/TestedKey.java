@@ -118,13 +118,12 @@ final class TestedKey {
 
   Gateway gatewayOf(Application application) {
     return gateways.computeIfAbsent(
-        application,
-        _ -> application.open(namespace, use.hasLinearizableStrings(), clockReadings::add));
+        application, _ -> application.open(namespace, clockReadings::add));
   }
 
   /** Returns a gateway whose operations {@code copy} answers instead of the network. */
   Gateway gatewayOn(Application application, Function<Operation, CompletableFuture<Answer>> copy) {
-    return application.open(namespace, use.hasLinearizableStrings(), clockReadings::add, copy);
+    return application.open(namespace, clockReadings::add, copy);
   }
 
   boolean isUsed() {

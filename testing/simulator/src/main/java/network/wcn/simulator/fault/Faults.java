@@ -78,11 +78,11 @@ public final class Faults {
 
   private void misadjustDatabaseClock() {
     int victim = random.nextInt(world.operators.size());
-    long seconds = (random.nextBoolean() ? 1 : -1) * (long) Math.pow(10, random.nextDouble(2, 6));
+    long millis = (random.nextBoolean() ? 1 : -1) * (long) Math.pow(10, random.nextDouble(2.5, 11));
     if (world.takesStep()) {
-      world.trace(() -> "the clock of database %d is off by %d s".formatted(victim, seconds));
+      world.trace(() -> "the clock of database %d is off by %d ms".formatted(victim, millis));
       setClocks(0, 0);
-      world.operator(victim).database.clock.setAhead(seconds * World.SECOND);
+      world.operator(victim).database.clock.setAhead(millis * World.MILLI);
     }
   }
 

@@ -19,7 +19,7 @@ public enum Guarantee {
   REPLICAS_BECOME_EQUAL("replicas become equal once faults end"),
   ANSWERS_COME_IN_TIME("every request is answered once, by its deadline"),
   REPLICAS_CATCH_UP("a returning replica has all acknowledged writes within minutes"),
-  TOMBSTONES_ARE_PURGED("a replica that stays away does not stop tombstone GC for good"),
+  TOMBSTONES_ARE_PURGED("tombstone GC resumes once all replicas are back"),
   REDUNDANCY_RETURNS("once faults end, all replicas become ready without an operator"),
   DELETES_FREE_SPACE("deleted and expired records free their space"),
   STATUS_IS_TRUE("a replica that reports having caught up has the writes that it missed"),

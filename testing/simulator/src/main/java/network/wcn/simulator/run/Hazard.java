@@ -24,7 +24,9 @@ public enum Hazard {
   /** Clients change the TTLs of records that replicas of the reference hold. */
   TTL_CHANGES_BESIDE_REFERENCE,
 
-  /** While commands run under random faults, one database's clock is wrong by minutes or days. */
+  /**
+   * While commands run under random faults, one database's clock is wrong by a second or by years.
+   */
   WRONG_DATABASE_CLOCK,
 
   /** Commands under random faults have a maximum TTL, and each gateway has its own default TTL. */

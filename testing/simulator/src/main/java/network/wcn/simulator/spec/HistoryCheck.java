@@ -70,7 +70,8 @@ public final class HistoryCheck {
   /**
    * Checks the history of a key that did not exist before.
    *
-   * @param clockSkewMillis for how long the servers may disagree on whether something has expired
+   * @param clockSkewMillis for how long servers in compatible mode may disagree on whether
+   *     something has expired
    */
   public static Optional<Violation> of(List<Call> calls, long clockSkewMillis) {
     return new HistoryCheck(calls, clockSkewMillis).check();
@@ -128,8 +129,8 @@ public final class HistoryCheck {
     Set<Outcome> outcomes = new LinkedHashSet<>();
     for (long now : LongStream.concat(LongStream.of(call.earliestMillis()), expiring).toArray()) {
       KeyState live = state.at(now);
-      // A server with a slower clock may still see what has just expired, unless it is overwritten.
-      KeyState onSlowClock = state.at(now - clockSkewMillis);
+      // In compatible mode, a server with a slower clock may still see what has just expired.
+      KeyState onSlowClock = state.at(call.mayCapFieldTtls() ? now - clockSkewMillis : now);
       for (long reading : readingsThatMatter(call)) {
         for (boolean caps : call.mayCapFieldTtls() ? List.of(true, false) : List.of(false)) {
           Outcome outcome = run(call, live, reading, caps);

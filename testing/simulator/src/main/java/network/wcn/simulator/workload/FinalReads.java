@@ -55,7 +55,13 @@ public record FinalReads(Workload workload, History history, SimulationSettings 
   }
 
   private void read(Operation operation, Guarantee guarantee) {
-    workload.run(operation, result -> answerOf(operation, result, guarantee));
+    workload.run(
+        operation,
+        result -> {
+          if (!lacksMajority(result)) {
+            answerOf(operation, result, guarantee);
+          }
+        });
   }
 
   private void readPages(MapKey map, Optional<Bytes> cursor, Guarantee guarantee) {
@@ -63,7 +69,8 @@ public record FinalReads(Workload workload, History history, SimulationSettings 
     workload.run(
         scan,
         result -> {
-          if (answerOf(scan, result, guarantee) instanceof Answer.Page(var page)
+          if (!lacksMajority(result)
+              && answerOf(scan, result, guarantee) instanceof Answer.Page(var page)
               && page.hasNext()) {
             readPages(map, Optional.of(page.entries().getLast().field()), guarantee);
           }
@@ -77,5 +84,11 @@ public record FinalReads(Workload workload, History history, SimulationSettings 
           throw new SimulationException(
               guarantee, operation + " failed " + attempts + " times without a reason: " + failure);
     };
+  }
+
+  /** In compatible mode, failed writes can leave a record without a majority of equal copies. */
+  private boolean lacksMajority(ClientResult result) {
+    return history.isMixed()
+        && result.toString().matches("(?s).*(the replicas differ|the same record).*");
   }
 }

@@ -111,7 +111,7 @@ public final class SimulatedChain {
     boolean isFinalizedLater =
         world.conditions.has(Hazard.OLDER_HASHES) || world.conditions.has(Hazard.LATE_GATEWAYS);
     this.flags =
-        world.scenario.isMixed() || (world.conditions.runsCommands() && isFinalizedLater)
+        world.scenario.isMixed() || (world.kind == World.Kind.KEYS && isFinalizedLater)
             ? 0
             : FINALIZED;
     List<OperatorEntry> members =

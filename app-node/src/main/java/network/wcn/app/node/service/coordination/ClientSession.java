@@ -60,7 +60,10 @@ final class ClientSession implements CallHandler {
     if (call.method().equals(StorageMethod.GET_TIME)) {
       call.answer(
           TimeCodec.encode(
-              coordinator.unixMicros(), view.settings().maxTtl(), view.releases().isNative()));
+              coordinator.unixMicros(),
+              view.settings().maxTtl(),
+              view.releases().isNative(),
+              view.primary().members().size() == 1 && view.migration().isEmpty()));
       return;
     }
     ClientRequest request = StoragePayloads.readClientRequest(call.method(), call.payload());

@@ -1,0 +1,55 @@
+package network.wcn.domain.replication;
+
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
+
+/**
+ * Sums up a map, or a part of it, so that any change shows.
+ *
+ * @param liveSum the sum of the live fields' {@linkplain #hashOf hashes}
+ * @param highest the highest version, also of deleted and expired fields
+ */
+public record MapSummary(long liveSum, RecordVersion highest) {
+  public static final MapSummary EMPTY = new MapSummary(0, RecordVersion.NONE);
+
+  /**
+   * How long a delete shows in a stamp. Older logs and tombstones may be gone from some replicas.
+   */
+  public static final Duration MEMORY = Duration.ofMinutes(50);
+
+  public static long hashOf(Bytes field, RecordVersion version) {
+    return Hashing.xxh3_64()
+        .hashLongLongToLong(
+            Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()), version.micros());
+  }
+
+  public MapSummary and(MapSummary other) {
+    return new MapSummary(liveSum + other.liveSum, highest.max(other.highest));
+  }
+
+  /**
+   * Returns the {@linkplain KeySnapshot#stamp stamp} of the key that has this map.
+   *
+   * @param logged the highest version that an atomic step has written, which may be below that of a
+   *     plain write
+   */
+  public long stampOf(KeyView view, RecordVersion logged, long nowUnixMillis) {
+    Optional<RecordHeader> single = view.named().getFirst().map(StoredRecord::header);
+    HashStream64 stamp = Hashing.xxh3_64().hashStream().putLong(liveSum);
+    single
+        .filter(header -> header.isLiveAtMillis(nowUnixMillis))
+        .ifPresent(header -> stamp.putLong(header.version().micros()));
+    Stream.of(highest, logged, single.map(RecordHeader::version).orElse(RecordVersion.NONE))
+        .filter(version -> version.micros() / 1_000 > nowUnixMillis - MEMORY.toMillis())
+        .forEach(version -> stamp.putLong(version.micros()));
+    return stamp.putLong(view.mapAt(nowUnixMillis).header().expiration().unixMillis()).getAsLong()
+        | 1;
+  }
+}
