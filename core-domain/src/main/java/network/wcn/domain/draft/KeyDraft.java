@@ -113,7 +113,9 @@ public final class KeyDraft {
    */
   public long stamp() {
     isUsed = true;
-    return reads.stamp();
+    long stored = reads.stamp();
+// An earlier function may have changed this draft.
+return isChanged() && stored != 0 ? stored + 2 : stored;
   }
 
   /** Returns whether the update holds whatever the key's state was. */

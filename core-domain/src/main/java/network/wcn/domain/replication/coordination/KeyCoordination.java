@@ -170,7 +170,7 @@ final class KeyCoordination extends Proposer {
       refuse(
           time.isKnown()
               ? Refusal.internal("this node cannot read the key's log of atomic updates")
-              : KeyTime.UNKNOWN);
+              : ReplicaClocks.DISAGREEMENT);
       return;
     }
     Optional<Turn> awaited = latestLog.get().turn().filter(this::yieldsTo);

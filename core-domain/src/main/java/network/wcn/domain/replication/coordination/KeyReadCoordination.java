@@ -177,7 +177,7 @@ final class KeyReadCoordination extends ParentCoordination {
         agreeing.stream().mapToLong(reply -> reply.log().decidedAtMillis()).summaryStatistics();
     KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), decidedAt.getMax());
     if (!time.isKnown()) {
-      refuse(KeyTime.UNKNOWN);
+      refuse(ReplicaClocks.DISAGREEMENT);
     } else if (!view.servesAt(time.nowMillis()) || !time.isNear(viewUnixMillis)) {
       viewUnixMillis = time.nowMillis();
       retry();

@@ -25,14 +25,10 @@ public record QuorumRecord(
     return record.flatMap(stored -> LiveRecord.of(stored, MapState.of(mapHeader), nowUnixMillis));
   }
 
-  /** Returns whether the record is live only because too few clocks are known. */
-  boolean isInDoubt(ReplicaClocks clocks) {
-    return record
-        .map(StoredRecord::header)
-        .filter(header -> header.kind() == PayloadKind.VALUE)
-        .filter(header -> clocks.areInDoubtOf(MapState.of(mapHeader).endOf(header)))
-        .isPresent();
-  }
+/** See {@link ReplicaClocks#doubtMillis}. */
+long doubtMillis(ReplicaClocks clocks) {
+  return record.map(StoredRecord::header).filter(header -> header.kind() == PayloadKind.VALUE).map(header -> clocks.doubtMillis(MapState.of(mapHeader).endOf(header))).orElse(0L);
+}
 
   StorageResponse responseTo(Operation.RecordRead read) {
     return StorageResponse.of(

@@ -19,10 +19,6 @@ public record KeyTime(long nowMillis, long reachedMillis) {
 
   private static final long MAX_GAP_MILLIS = 60_000;
 
-  /** The refusal if the clocks that have answered are too far apart to tell the time. */
-  public static final Refusal UNKNOWN =
-      Refusal.network(
-          "the replicas' clocks differ, and too few have answered to tell which is right");
 
   /**
    * Returns the time, which is not before that of the key's previous step. That time is ignored
@@ -47,7 +43,7 @@ public record KeyTime(long nowMillis, long reachedMillis) {
   public StorageResponse snapshotOf(KeyView view, long stamp) {
     long unixMillis = view.unchangedUntil(nowMillis, reachedMillis);
     return reachedMillis - unixMillis > ReplicaClocks.USUAL_GAP_MILLIS
-        ? StorageResponse.of(UNKNOWN)
+        ? StorageResponse.of(ReplicaClocks.DISAGREEMENT)
         : StorageResponse.of(new Answer.Snapshot(view.snapshotAt(unixMillis).withStamp(stamp)));
   }
 

@@ -15,7 +15,10 @@ public final class ReplicaClocks {
   /** How long to wait for further clocks: enough for a round trip to another continent. */
   public static final Duration MAX_WAIT = Duration.ofMillis(300);
 
-  /** Replies can be this far apart because of latency alone. */
+  /** The refusal if the clocks that have answered are too far apart to tell what has expired. */
+public static final Refusal DISAGREEMENT = Refusal.network("the replicas' clocks differ, and too few have answered to tell which is right");
+
+/** Replies can be this far apart because of latency alone. */
   public static final long USUAL_GAP_MILLIS = 250;
 
   private final MajorityQuorum set;
@@ -48,10 +51,10 @@ public final class ReplicaClocks {
     return sorted[set.required() - 1];
   }
 
-  /** Returns whether further replies may show that {@code expiration} has passed. */
-  public boolean areInDoubtOf(Expiration expiration) {
-    return expiration.isPastAtMillis(reached()) && !expiration.isPastAtMillis(passed());
-  }
+/** Returns for how long {@code expiration} may have passed, if too few clocks confirm that; otherwise 0. */
+public long doubtMillis(Expiration expiration) {
+  return expiration.isPastAtMillis(reached()) && !expiration.isPastAtMillis(passed()) ? reached() - expiration.unixMillis() + 1 : 0;
+}
 
   /**
    * Returns whether one of the clocks seems to be wrong, so that further replies are worth a wait.

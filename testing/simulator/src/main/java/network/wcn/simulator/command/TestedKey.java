@@ -78,9 +78,7 @@ final class TestedKey {
       this.guarantee = guarantee;
       this.mayCapFieldTtls = !application.knowsOfAtomicKeys();
       this.earliestMillis =
-          isAtomic()
-              ? unixMillis() - skewMillis()
-              : Math.min(unixMillis() - skewMillis(), application.unixMillis())
+          isAtomic() ? unixMillis() - skewMillis() - doubtMillis() : Math.min(unixMillis() - skewMillis(), application.unixMillis())
                   - PLAIN_EXPIRY_MILLIS;
     }
 
@@ -265,4 +263,9 @@ final class TestedKey {
   private long skewMillis() {
     return world.clocks.maxSkewNanos() / 2 / World.MILLI;
   }
+
+/** Returns how late a key may expire if a bare majority answers, and one of its clocks is wrong. */
+private long doubtMillis() {
+  return world.conditions.has(Hazard.WRONG_DATABASE_CLOCK) || world.scenario.hasWrongClocks() ? ReplicaClocks.USUAL_GAP_MILLIS : 0;
+}
 }
