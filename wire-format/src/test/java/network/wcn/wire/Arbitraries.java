@@ -1,7 +1,9 @@
 package network.wcn.wire;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -11,13 +13,21 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.FieldFilter;
+import network.wcn.domain.record.HeaderTtl;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.KeyView;
+import network.wcn.domain.replication.LogStatus;
+import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.RequestTrailer;
 
 /** Makes random values for tests, the same ones for the same seed; edge cases come up often. */
 public final class Arbitraries {
@@ -133,5 +143,63 @@ public final class Arbitraries {
       default ->
           new Operation.HScan(new MapKey(namespace(), bytes()), (int) u64(), optional(this::bytes));
     };
+  }
+
+  /** Returns a record without a payload. */
+  public StoredRecord storedHeader() {
+    return StoredRecord.of(header());
+  }
+
+  public RequestTrailer trailer() {
+    RequestTrailer.Detail detail = oneOf(List.of(RequestTrailer.Detail.values()));
+    RecordVersion version = header().version();
+    return oneOf(
+        List.of(
+            new RequestTrailer.Read(detail, u64(), oneOf(List.of(RequestTrailer.Scope.values()))),
+            new RequestTrailer.Repair(header()),
+            new RequestTrailer.Write(coin(), version),
+            new RequestTrailer.Page(
+                detail, coin(), coin(), coin() ? OptionalLong.of(u64()) : OptionalLong.empty()),
+            new RequestTrailer.View(version, detail, u64()),
+            new RequestTrailer.Log(
+                version, bytes(), oneOf(List.of(RequestTrailer.Log.Stage.values()))),
+            new RequestTrailer.Decide(coin()),
+            new RequestTrailer.FieldScan(filter(), optional(this::bytes))));
+  }
+
+  private FieldFilter filter() {
+    return oneOf(
+        List.of(
+            new FieldFilter.All(),
+            new FieldFilter.UpTo(header().version()),
+            new FieldFilter.Inherited(
+                optional(() -> new HeaderTtl(expiration(), header().version(), coin())), u64()),
+            new FieldFilter.ExpiringBefore(u64())));
+  }
+
+  /** Returns any metadata but that of a single record. */
+  public ReplicaMetadata metadataOfMap() {
+    RecordVersion version = header().version();
+    DeadFields dead = new DeadFields(u64(), coin() ? Map.of(u64(), u64()) : Map.of());
+    List<StoredField> fields = list(4, () -> new StoredField(bytes(4), header()));
+    LogStatus status = new LogStatus(version, oneOf(List.of(LogStatus.Holds.values())), u64());
+    KeyView view =
+        new KeyView(
+            optional(this::storedHeader),
+            list(3, () -> optional(this::storedHeader)),
+            list(3, this::entry),
+            oneOf(List.of(KeyView.End.values())),
+            dead,
+            u64());
+    var promise =
+        new ReplicaMetadata.Promise(
+            status, optional(this::bytes), optional(() -> view), version, u64());
+    return oneOf(
+        List.of(
+            new ReplicaMetadata.OfPage(u64(), u64(), optional(this::bytes), dead, fields),
+            new ReplicaMetadata.OfKey(view, status, u64()),
+            new ReplicaMetadata.Vote(version, coin(), optional(() -> promise)),
+            new ReplicaMetadata.OfFields(
+                version, expiration(), fields, coin(), optional(this::bytes))));
   }
 }

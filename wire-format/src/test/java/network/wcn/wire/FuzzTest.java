@@ -49,8 +49,6 @@ import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ShardChange;
-import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.usage.StorageTally;
@@ -411,10 +409,7 @@ class FuzzTest {
   }
 
   private List<Bytes> withTrailers() {
-    return Stream.generate(() ->
-            any.coin()
-                ? new RequestTrailer.Repair(any.header())
-                : new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, any.u64()))
+    return Stream.generate(() -> any.trailer())
         .limit(100)
         .map(trailer ->
             StorageCodec.encodeRequest(
@@ -426,13 +421,7 @@ class FuzzTest {
   }
 
   private List<Bytes> withMetadata() {
-    return Stream.generate(() ->
-            new ReplicaMetadata.OfPage(
-                any.list(
-                    5,
-                    () ->
-                        new ReplicaMetadata.FieldHeader(
-                            any.bytes(4), any.header(), any.optional(any::bytes)))))
+    return Stream.generate(() -> any.metadataOfMap())
         .limit(100)
         .map(metadata ->
             StorageCodec.encodeResponse(

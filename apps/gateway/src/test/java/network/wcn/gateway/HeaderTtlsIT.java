@@ -18,6 +18,7 @@ import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
@@ -112,6 +113,6 @@ class HeaderTtlsIT {
   private static List<Bytes> dueMaps(ClockedNetwork network) throws InterruptedException {
     var request = PurgeList.dueAt(WallClock.system().unixSeconds(), Optional.empty());
     return ((ReplicaMetadata.OfFields) network.askDatabase(request).metadata().orElseThrow())
-        .names();
+        .fields().stream().map(StoredField::name).toList();
   }
 }

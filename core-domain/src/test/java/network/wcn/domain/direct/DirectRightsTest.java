@@ -193,16 +193,26 @@ class DirectRightsTest {
   }
 
   @Test
-  void aMapIsReadInBoundedPartsAndWithoutExpiredValues() {
+  void aMapIsReadInBoundedPartsAtTheReplicasTime() {
     Operation count = new Operation.HCard(OWN, KEY.key());
     Operation scan = new Operation.HScan(OWN, KEY.key(), 10, Optional.empty());
+    var segment =
+        new RequestTrailer.Page(
+            RequestTrailer.Detail.DIGEST,
+            /* isCount= */ true,
+            /* listsDead= */ false,
+            OptionalLong.empty());
+    var earlier =
+        new RequestTrailer.Page(
+            RequestTrailer.Detail.FULL,
+            /* isCount= */ false,
+            /* listsDead= */ false,
+            OptionalLong.of(1));
 
-    assertInstanceOf(Verdict.Serve.class, check(count, at(NOW, Scope.COUNT)));
+    assertInstanceOf(Verdict.Serve.class, check(count, segment));
     assertInstanceOf(Verdict.Serve.class, check(scan, at(NOW, Scope.LIVE)));
     assertRefused(DirectRefusal.SCOPE, check(count, at(NOW, Scope.LIVE)));
-    assertRefused(DirectRefusal.SCOPE, check(scan, at(NOW, Scope.ALL)));
-    assertRefused(DirectRefusal.SCOPE, check(scan, at(NOW, Scope.RETAINED)));
-    assertRefused(DirectRefusal.SCOPE, check(GET, at(NOW, Scope.RETAINED)));
+    assertRefused(DirectRefusal.READ_TIME, check(scan, earlier));
   }
 
   @Test

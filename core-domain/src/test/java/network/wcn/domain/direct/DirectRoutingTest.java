@@ -20,7 +20,6 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.quorum.ReadPlan;
@@ -30,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks when a client coordinates by itself, and how. Slots 0 to 4 hold every key. */
-class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget {
+class DirectRoutingTest implements DirectRouting.Replicas<String> {
   private static final long MILLI = 1_000_000;
   private static final long SECOND = 1_000 * MILLI;
   private static final long UNIX_SECONDS = 1_800_000_000;
@@ -39,7 +38,7 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
   private static final RecordVersion VERSION = new RecordVersion(UNIX_SECONDS * 1_000_000);
 
   private final ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
-  private final DirectRouting routing = new DirectRouting(this);
+  private final DirectRouting routing = new DirectRouting();
   private final Map<Integer, Reach> reaches = new HashMap<>();
   private final FakeRoutes routes = new FakeRoutes(220, 170, 5, 220, 170);
 
@@ -53,14 +52,6 @@ class DirectRoutingTest implements DirectRouting.Replicas<String>, RepairBudget 
   public OperatorRoute<String> operator(int slot) {
     return routes.operator(slot);
   }
-
-  @Override
-  public boolean tryBegin() {
-    return true;
-  }
-
-  @Override
-  public void end() {}
 
   private boolean sample(int operator, long unixSeconds, long roundTripNanos) {
     return routing.onTime(

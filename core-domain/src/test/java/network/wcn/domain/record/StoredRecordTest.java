@@ -154,7 +154,7 @@ class StoredRecordTest {
       boolean foreseen = StoredRecord.leavesUnchanged(stored.header(), incoming.header());
       if (foreseen) {
         assertEquals(stored, stored.merge(incoming));
-      } else if (stored.header().choosePayload(incoming.header()) != PayloadChoice.GREATER) {
+      } else if (!stored.header().equals(incoming.header())) {
         assertFalse(stored.equals(stored.merge(incoming)), stored + " and " + incoming);
       }
     }

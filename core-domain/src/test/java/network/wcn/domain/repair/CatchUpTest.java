@@ -16,7 +16,6 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.listing.KeyScan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,27 +195,19 @@ class CatchUpTest {
   }
 
   private static Neighbours neighboursOfC(long keyspaceVersion, boolean isMigrating) {
-    return Neighbours.of(keyspaceVersion, isMigrating, ThreeReplicas.KEYSPACE, 2, ShardSet.ALL);
+    return Neighbours.of(
+        keyspaceVersion,
+        isMigrating,
+        ThreeReplicas.KEYSPACE,
+        2,
+        ShardSet.ALL,
+        /* isNative= */ true);
   }
 
   @Test
   void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
     assertThat(CatchUp.ofFullRepair(new RepairReply.Unsupported(), c.driver.neighbours()))
         .isEqualTo(CatchUp.UNKNOWN_IN_REFERENCE_DATABASE);
-  }
-
-  @Test
-  void aCopyFromTheReferenceFetchesWritesButNoValueWhoseTombstoneItLacks() {
-    List.of(a, b).forEach(member -> member.origin = ReferenceOrigin.of(ShardSet.ALL, network.now));
-    c.records.put(key(1), network.value());
-    StoredRecord acknowledged = network.value();
-    List.of(b, c).forEach(member -> member.records.put(key(2), acknowledged));
-
-    network.settle();
-
-    assertThat(a.records).containsOnlyKeys(key(2));
-    assertThat(a.gc.status().mayLackTombstones(network.now)).isTrue();
-    assertThat(c.gc.status().mayLackTombstones(network.now)).isFalse();
   }
 
   @Test

@@ -29,13 +29,14 @@ class DatabaseGcTest {
   private DatabaseGc.Health health = DatabaseGc.Health.OK;
   private long wall = START;
   private long uptime;
+  private boolean isNative;
 
   /** Runs under writes that share the database's clock, and returns how far GC may go. */
   @CanIgnoreReturnValue
   private GcCutoff run(long seconds) {
     uptime += seconds;
     wall += seconds;
-    return gc.tick(uptime, wall, wall, health);
+    return gc.tick(uptime, wall, wall, health, isNative);
   }
 
   private void restartAfter(long seconds) {
@@ -93,17 +94,6 @@ class DatabaseGcTest {
   }
 
   @Test
-  void aRebuildUnderAClockThatWasAheadCostsOnlyTheTombstonesOfThatTime() {
-    health = DatabaseGc.Health.INCOMPLETE;
-    restartAfter(YEAR);
-    health = DatabaseGc.Health.OK;
-
-    restartAfter(-YEAR);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + DAY);
-  }
-
-  @Test
   void aClockThatIsBehindDoesNotBringPurgedTombstonesBack() {
     run(2 * DAY);
 
@@ -130,27 +120,6 @@ class DatabaseGcTest {
     wall += YEAR;
 
     assertThat(run(HOUR)).isEqualTo(GcCutoff.at(wall - YEAR));
-  }
-
-  @Test
-  void aDatabaseThatCopiesShardsKnowsOnlyWhatItsSourcesRemember() {
-    restartAfter(2 * DAY);
-
-    gc.onShardsCopied(wall);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(wall);
-    assertThat(run(0)).isEqualTo(GcCutoff.at(START));
-  }
-
-  @Test
-  void aRebuildCountsAsSuchACopyUntilItEnds() {
-    health = DatabaseGc.Health.INCOMPLETE;
-    restartAfter(2 * DAY);
-    run(HOUR);
-    health = DatabaseGc.Health.OK;
-    run(HOUR);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(wall - HOUR);
   }
 
   @Test

@@ -2,9 +2,9 @@ package network.wcn.domain.repair;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -15,38 +15,35 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.keyspace.Placement;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.GcCutoff;
-import network.wcn.domain.record.OldValues;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.replica.ReferenceOrigin;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.listing.KeyScan;
 
 /** Three replicas in memory that repair each other, with a clock that the test moves. */
 final class ThreeReplicas {
   static final long DAY = 86_400;
-  static final Namespace NAMESPACE = new Namespace(OperatorId.ZERO, 0);
+  static final Namespace NAMESPACE = Namespace.SHARED;
   static final Keyspace KEYSPACE = keyspaceOf(3);
-  private static final List<Neighbours> NEIGHBOURS = neighboursIn(KEYSPACE);
+  private static final NetworkReleases NATIVE = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
+  private static final List<Neighbours> NEIGHBOURS = neighboursIn(KEYSPACE, /* isNative= */ true);
 
   long now = 1_800_000_000L;
-  NetworkReleases releases = NetworkReleases.NONE;
+  NetworkReleases releases;
   final Member a;
   final Member b;
   final Member c;
@@ -58,6 +55,7 @@ final class ThreeReplicas {
   }
 
   private ThreeReplicas(List<Neighbours> neighbours) {
+    releases = neighbours.getFirst().isNative() ? NATIVE : NetworkReleases.NONE;
     all = neighbours.stream().map(Member::new).toList();
     a = all.get(0);
     b = all.get(1);
@@ -65,7 +63,11 @@ final class ThreeReplicas {
   }
 
   static ThreeReplicas withTwoMore() {
-    return new ThreeReplicas(neighboursIn(keyspaceOf(5)));
+    return new ThreeReplicas(neighboursIn(keyspaceOf(5), /* isNative= */ true));
+  }
+
+  static ThreeReplicas inCompatibleMode() {
+    return new ThreeReplicas(neighboursIn(KEYSPACE, /* isNative= */ false));
   }
 
   private static Keyspace keyspaceOf(int count) {
@@ -77,9 +79,9 @@ final class ThreeReplicas {
                 .toList()));
   }
 
-  private static List<Neighbours> neighboursIn(Keyspace keyspace) {
+  private static List<Neighbours> neighboursIn(Keyspace keyspace, boolean isNative) {
     return IntStream.range(0, keyspace.replicaCount())
-        .mapToObj(slot -> Neighbours.of(1, false, keyspace, slot, ShardSet.ALL))
+        .mapToObj(slot -> Neighbours.of(1, false, keyspace, slot, ShardSet.ALL, isNative))
         .toList();
   }
 
@@ -137,13 +139,11 @@ final class ThreeReplicas {
     final NavigableMap<RecordKey, StoredRecord> records = new TreeMap<>(RecordOrder.INSTANCE);
     DatabaseGc gc = new DatabaseGc(GcState.lastUsedAt(now), 1);
     DatabaseGc.Health health = DatabaseGc.Health.OK;
-    ReferenceOrigin origin = ReferenceOrigin.NONE;
     RepairDriver driver;
     MissedWrites missedWrites = new MissedWrites(1_000);
     final PeerReports reports = new PeerReports(missedWrites);
     Optional<Moment> agreedAt = Optional.empty();
     boolean isBehindFirewall;
-    boolean missesReadRepairs;
     boolean isUp = true;
     boolean compacts = true;
     long primaryVersion = 1;
@@ -171,16 +171,14 @@ final class ThreeReplicas {
     /** Runs the database with a clock so far behind that it refuses all writes and repairs. */
     void runWithClockBehind(long errorSeconds, long seconds) {
       long newestWriteSeconds = now;
-      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health);
+      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health, releases.isNative());
       now += seconds;
       uptime += seconds;
-      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health);
+      var _ = gc.tick(uptime, now - errorSeconds, newestWriteSeconds, health, releases.isNative());
     }
 
     private void runOneSecond() {
-      GcCutoff cutoff = gc.tick(++uptime, now, now, health);
-      origin = gc.renewed(origin, now);
-      gc.noteOrigin(origin, now);
+      GcCutoff cutoff = gc.tick(++uptime, now, now, health, releases.isNative());
       if (compacts) {
         records
             .values()
@@ -221,11 +219,8 @@ final class ThreeReplicas {
 
     private void step(RepairSession session, long nanos) {
       RepairSession.Step step = finishStep(session, session.step(now));
-      if (step instanceof RepairSession.Step.Voting(var reads)) {
-        step =
-            finishStep(
-                session,
-                session.onVotes(reads.stream().map(read -> vote(read.recordKey())).toList()));
+      if (step instanceof RepairSession.Step.Voting(var keys, _, _)) {
+        step = finishStep(session, session.onVotes(keys.stream().map(this::vote).toList()));
       }
       var _ = driver.onStep(session, step, Duration.ofMillis(1), now, nanos);
     }
@@ -251,30 +246,21 @@ final class ThreeReplicas {
       return reply;
     }
 
-    /** Reads an old value. The read removes it if a majority lacks it, but its repairs get lost. */
+    /** Gives this replica the copy that a majority has, if there is one. */
     private StorageResponse vote(RecordKey key) {
       votes.add(key);
-      List<Member> holders =
+      List<Optional<StoredRecord>> copies =
           running()
-              .filter(each -> each.records.containsKey(key) && each.records.get(key).isLive(now))
+              .map(each ->
+                  Optional.ofNullable(each.records.get(key)).filter(copy -> copy.isLive(now)))
               .toList();
-      if (holders.size() > all.size() / 2) {
-        StoredRecord value = Objects.requireNonNull(holders.getFirst().records.get(key));
-        return StorageResponse.of(new Answer.Found(LiveRecord.of(value, now)));
+      for (Optional<StoredRecord> copy : copies) {
+        if (Collections.frequency(copies, copy) > all.size() / 2) {
+          records.compute(key, (_, _) -> copy.orElse(null));
+          return StorageResponse.of(Answer.Done.INSTANCE);
+        }
       }
-      if (running().count() - holders.size() <= all.size() / 2) {
-        return StorageResponse.of(Refusal.network("undecided"));
-      }
-      holders.stream()
-          .filter(holder -> holder.health != DatabaseGc.Health.FAILING && !holder.missesReadRepairs)
-          .forEach(holder -> holder.records.remove(key));
-      return StorageResponse.of(new Answer.Found(Optional.empty()));
-    }
-
-    /** Returns whether this replica would vouch that {@code value} was deleted if it lacked it. */
-    boolean vouchesFor(StoredRecord value) {
-      long vouched = gc.status().vouchedSeconds(1, KEYSPACE.replicas(new ShardId(0)));
-      return OldValues.isOldValue(value.header(), vouched);
+      return StorageResponse.of(Refusal.network("undecided"));
     }
 
     private RepairReply serve(RepairRequest request) {

@@ -3,15 +3,10 @@ package network.wcn.domain.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.IntStream;
-import network.wcn.domain.keyspace.ReplicaSet;
-import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.release.ReleaseFence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,39 +83,16 @@ class TombstoneGcTest {
   }
 
   @Test
-  void afterAWeekTheAbsentReplicaIsGivenUpAndDropsTheValueWhenItReturns() {
+  void gcNeverGivesUpOnAReplica() {
     c.isUp = false;
     delete();
-    network.passDays(8);
-    assertThat(third().isGivenUp()).isTrue();
-    assertThat(a.records).isEmpty();
+    network.passDays(30);
+    assertThat(a.records).containsKey(KEY);
 
     c.restart();
-    network.settle();
+    network.passDays(2);
 
-    assertThat(c.records).isEmpty();
-    assertThat(c.gc.status().isCaughtUp()).isTrue();
-    assertThat(third().isGivenUp()).isFalse();
-    assertThat(a.records).isEmpty();
-  }
-
-  @Test
-  void aReplicaThatHasPurgedATombstoneVouchesForItAndDoesNotCopyTheValue() {
-    c.isUp = false;
-    delete();
-    network.passDays(8);
-
-    b.isUp = false;
-    c.restart();
-    network.settle();
-
-    assertThat(c.health).isEqualTo(DatabaseGc.Health.OK);
-    assertThat(c.gc.status().isCaughtUp()).isFalse();
-    assertThat(a.records).isEmpty();
-    assertThat(network.votes).contains(KEY);
-    assertThat(a.vouchesFor(value)).isTrue();
-    assertThat(a.vouchesFor(network.value())).isFalse();
-    assertThat(c.vouchesFor(value)).isFalse();
+    assertThat(network.all).allMatch(member -> member.records.isEmpty());
   }
 
   private void stopThirdInASessionAfterItSends(Class<? extends RepairReply> last) {
@@ -147,47 +119,6 @@ class TombstoneGcTest {
   }
 
   @Test
-  void aSessionThatBeganBeforeAReplicaWasGivenUpDoesNotConfirmIt() {
-    stopThirdInASessionAfterItSends(RepairReply.Hashes.class);
-    delete();
-    network.passDays(9);
-
-    c.replies = _ -> new RepairReply.Failed("busy");
-    c.isUp = true;
-    network.settle();
-
-    assertThat(third().isGivenUp()).isTrue();
-  }
-
-  @Test
-  void aReplicaThatRefusesEveryWriteForAWeekIsGivenUpLikeAnAbsentOne() {
-    c.isUp = false;
-    delete();
-    c.health = DatabaseGc.Health.FAILING;
-    c.restart();
-
-    network.passDays(8);
-
-    assertThat(a.records).isEmpty();
-    assertThat(a.vouchesFor(value)).isTrue();
-    assertThat(c.vouchesFor(value)).isFalse();
-  }
-
-  @Test
-  void aReplicaThatCannotStoreWhatItHasMissedNeitherVouchesNorGivesUpAPeer() {
-    c.health = DatabaseGc.Health.DISK_FULL;
-    StoredRecord missed = network.value();
-    List.of(a, b).forEach(member -> member.records.put(ThreeReplicas.key(2), missed));
-    network.passDays(1);
-    a.isUp = false;
-
-    network.passDays(30);
-
-    assertThat(c.vouchesFor(missed)).isFalse();
-    assertThat(c.gc.status().history().peer(0).isGivenUp()).isFalse();
-  }
-
-  @Test
   void aFullReplicaThatLacksAValueStillPurgesTombstonesThatTheOthersHave() {
     delete();
     c.health = DatabaseGc.Health.DISK_FULL;
@@ -206,34 +137,14 @@ class TombstoneGcTest {
     assertThat(c.records).containsOnlyKeys(ThreeReplicas.key(2));
   }
 
-  @Test
-  void aReplicaVouchesDuringAMigrationButNotForTheShardsOfTheNextKeyspace() {
-    network.passDays(2);
-    b.isUp = false;
-    c.isUp = false;
-    RepairHistory history = a.gc.status().history();
-    ReplicaSet replicas = ThreeReplicas.KEYSPACE.replicas(ShardId.of(KEY.key()));
-
-    RepairHistory during = history.validFor(neighbours(2, true), network.now);
-    RepairHistory after = during.validFor(neighbours(2, false), network.now);
-
-    assertThat(during.completeSeconds(1, replicas))
-        .isPositive()
-        .isEqualTo(history.completeSeconds(1, replicas));
-    assertThat(during.completeSeconds(2, replicas)).isZero();
-    assertThat(after.completeSeconds(2, replicas)).isZero();
-    assertThat(after.caughtUpGeneration()).isZero();
-  }
-
   private static Neighbours neighbours(long keyspaceVersion, boolean isMigrating) {
-    return Neighbours.of(keyspaceVersion, isMigrating, ThreeReplicas.KEYSPACE, 0, ShardSet.ALL);
-  }
-
-  @Test
-  void aReplicaThatHasGivenNobodyUpVouchesForNothing() {
-    network.passDays(8);
-
-    assertThat(a.vouchesFor(value)).isFalse();
+    return Neighbours.of(
+        keyspaceVersion,
+        isMigrating,
+        ThreeReplicas.KEYSPACE,
+        0,
+        ShardSet.ALL,
+        /* isNative= */ true);
   }
 
   @Test
@@ -247,28 +158,6 @@ class TombstoneGcTest {
   }
 
   @Test
-  void aReplicaThatHasLostDataVouchesForNothing() {
-    c.isUp = false;
-    network.passDays(8);
-    assertThat(a.vouchesFor(value)).isTrue();
-
-    a.health = DatabaseGc.Health.INCOMPLETE;
-    network.settle();
-
-    assertThat(a.vouchesFor(value)).isFalse();
-  }
-
-  @Test
-  void aLiarThatNeverConfirmsCannotHoldUpGcForLongerThanAWeek() {
-    c.replies = _ -> new RepairReply.Failed("busy");
-    delete();
-
-    network.passDays(8);
-
-    assertThat(a.records).isEmpty();
-  }
-
-  @Test
   void aFullDiskWaitsForAnAbsentReplicaAsLongAsAnyOther() {
     c.isUp = false;
     delete();
@@ -278,18 +167,6 @@ class TombstoneGcTest {
     network.settle();
 
     assertThat(a.records).containsKey(KEY);
-  }
-
-  @Test
-  void aMinorityGivesNobodyUp() {
-    delete();
-    b.isUp = false;
-    c.isUp = false;
-
-    network.passDays(30);
-
-    assertThat(a.records).containsKey(KEY);
-    assertThat(third().isGivenUp()).isFalse();
   }
 
   @Test
@@ -318,23 +195,7 @@ class TombstoneGcTest {
   }
 
   @Test
-  void aReplicaOfAnOlderReleaseIsNotWaitedFor() {
-    c.replies = _ -> new RepairReply.Unsupported();
-    a.restart();
-    network.settle();
-    assertThat(third().isReference()).as("a busy server looks the same for a while").isFalse();
-    IntStream.range(0, 3).forEach(_ -> network.settle());
-    c.isUp = false;
-    delete();
-
-    network.passDays(1);
-
-    assertThat(a.records).isEmpty();
-  }
-
-  @Test
   void aFinalizedNetworkWaitsForAReplicaThatWasOverloadedBeforeItStopped() {
-    network.releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
     c.replies = _ -> new RepairReply.Unsupported();
     a.restart();
     network.passSeconds(40);
@@ -351,7 +212,10 @@ class TombstoneGcTest {
     c.isUp = false;
     delete();
     a.driver =
-        new RepairDriver(1, Neighbours.of(0, false, ThreeReplicas.KEYSPACE, 0, ShardSet.EMPTY));
+        new RepairDriver(
+            1,
+            Neighbours.of(
+                0, false, ThreeReplicas.KEYSPACE, 0, ShardSet.EMPTY, /* isNative= */ true));
 
     network.passDays(3);
 

@@ -41,7 +41,10 @@ class WriteWatchTest {
     watch.onAnswered();
     watch.onReply(1, KEY, TIMED_OUT);
     watch.onReply(2, KEY, new ReplicaReply.Answered(StorageResponse.of(Refusal.lowMemory())));
-    watch.onReply(3, KEY, new ReplicaReply.Answered(ReplicaMessages.NOT_UNDERSTOOD));
+    watch.onReply(
+        3,
+        KEY,
+        new ReplicaReply.Answered(StorageResponse.of(new Answer.Expires(Optional.empty()))));
 
     assertThat(reported).containsExactly(1, 2, 3);
   }
@@ -56,12 +59,11 @@ class WriteWatchTest {
 
   @Test
   void aReplicaThatHasOnlyVotedIsJudgedByItsCommit() {
-    var rejection =
-        new ReplicaMetadata.Vote(new RecordVersion(2), true, Optional.empty(), Optional.empty());
+    var rejection = new ReplicaMetadata.Vote(new RecordVersion(2), true, Optional.empty());
     watch.onReply(0, KEY, DONE);
     watch.onAnswered();
 
-    watch.onReply(2, KEY, new ReplicaReply.Answered(ReplicaMessages.vote(rejection, false)));
+    watch.onReply(2, KEY, new ReplicaReply.Answered(ReplicaMessages.reply(rejection)));
     assertThat(reported).isEmpty();
 
     watch.onReply(2, KEY, TIMED_OUT);

@@ -4,12 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.replication.RequestTrailer.Scope;
 import org.junit.jupiter.api.Test;
 
 class ReplicaReplyTest {
@@ -30,12 +27,5 @@ class ReplicaReplyTest {
   @Test
   void aPayloadIsComparedByItsXxh3() {
     assertEquals("2d06800538d394c2", ReplicaMetadata.hash(Bytes.empty()).toHex());
-  }
-
-  @Test
-  void expiredValuesAreSentUnlessTheScopeLeavesThemOut() {
-    assertEquals(
-        List.of(Scope.ALL, Scope.RETAINED),
-        Stream.of(Scope.values()).filter(Scope::showsExpiredValues).toList());
   }
 }

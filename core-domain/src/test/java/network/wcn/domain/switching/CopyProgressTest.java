@@ -2,7 +2,6 @@ package network.wcn.domain.switching;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.switching.CopyProgress.Phase;
@@ -22,14 +21,6 @@ class CopyProgressTest {
   })
   void onlyTheSamePassGoesOnWhereItStopped(Phase saved, int nextShard, Phase wanted, int first) {
     assertEquals(first, new CopyProgress(saved, nextShard, 0).firstShardOf(wanted));
-  }
-
-  @Test
-  void aCopyKnowsAllDeletionsADayAfterItWasComplete() {
-    CopyProgress complete = new CopyProgress(Phase.COMPLETE, 65_536, 1_200);
-
-    assertTrue(complete.origin().isRecent(1_200 + 86_399));
-    assertFalse(complete.origin().isRecent(1_200 + 86_400));
   }
 
   @Test

@@ -35,45 +35,27 @@ class BackupCopyTest {
   }
 
   private static BackupCopy without(Integer... failed) {
-    return BackupCopy.of(THREE, SHARD, Set.of(failed), (_, _) -> 0, false, NOW).orElseThrow();
+    return BackupCopy.of(THREE, SHARD, Set.of(failed), NOW).orElseThrow();
   }
 
   @Test
   void eachStateOfARecordIsKeptOnce() {
     BackupCopy copy = without();
-    assertTrue(copy.toStore(0, KEY, value("a", 1)).isPresent());
-    assertFalse(copy.toStore(1, KEY, value("a", 1)).isPresent());
-    assertTrue(copy.toStore(2, KEY, value("b", 1)).isPresent());
+    assertTrue(copy.toStore(KEY, value("a", 1)).isPresent());
+    assertFalse(copy.toStore(KEY, value("a", 1)).isPresent());
+    assertTrue(copy.toStore(KEY, value("b", 1)).isPresent());
   }
 
   @Test
-  void anOldValueNeedsAMajorityOfHolders() {
-    BackupCopy copy = without();
-    assertFalse(copy.toStore(0, KEY, value("a", 48)).isPresent());
-    assertTrue(copy.toStore(2, KEY, value("a", 48)).isPresent());
-  }
-
-  @Test
-  void aReplicaThatIsDownMayBeTheOtherHolder() {
+  void anOldValueThatOneReplicaHasIsKept() {
     BackupCopy copy = without(1);
     assertEquals(Map.of(0, SHARD, 2, SHARD), copy.sources());
-    assertTrue(copy.toStore(0, KEY, value("a", 48)).isPresent());
-  }
-
-  @Test
-  void aValueThatTheOtherReplicaVouchesToBeDeletedIsLeftOut() {
-    BackupCopy copy =
-        BackupCopy.of(THREE, SHARD, Set.of(1), (slot, _) -> slot == 2 ? NOW : 0, false, NOW)
-            .orElseThrow();
-
-    assertFalse(copy.toStore(0, KEY, value("deleted", 48)).isPresent());
-    assertTrue(copy.toStore(0, KEY, value("recent", 1)).isPresent());
+    assertTrue(copy.toStore(KEY, value("a", 48)).isPresent());
   }
 
   @Test
   void thereIsNoBackupWithoutAMajority() {
-    assertEquals(
-        Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), (_, _) -> 0, false, NOW));
+    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), NOW));
   }
 
   @Test
@@ -81,7 +63,7 @@ class BackupCopyTest {
     ShardSet part = BackupCopy.parts().getFirst();
     Keyspace four = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2, 3)), part);
     Map<Integer, ShardSet> sources =
-        BackupCopy.of(four, part, Set.of(), (_, _) -> 0, false, NOW).orElseThrow().sources();
+        BackupCopy.of(four, part, Set.of(), NOW).orElseThrow().sources();
     sources.forEach((slot, shards) -> assertTrue(four.holdsAll(slot, shards)));
     assertEquals(3 * part.count(), sources.values().stream().mapToInt(ShardSet::count).sum());
   }

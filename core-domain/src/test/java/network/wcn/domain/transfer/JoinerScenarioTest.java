@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
@@ -41,7 +40,7 @@ class JoinerScenarioTest {
   private static final long SECOND = 1_000_000_000L;
   private static final OperatorId OWNER = ViewFixture.id(0xaa);
   private static final int JOINER = 5;
-  private static final RecordKey KEY = new RecordKey.Single(Namespace.OF_NODES, Bytes.utf8("key"));
+  private static final RecordKey KEY = new RecordKey.Single(Namespace.SHARED, Bytes.utf8("key"));
   private static final ShardId SHARD = ShardId.of(KEY.key());
   private static final ShardSet SCOPE =
       ShardSet.EMPTY.with(List.of(new ShardSet.Range(SHARD, SHARD)));
@@ -84,7 +83,7 @@ class JoinerScenarioTest {
     assertTrue(isCopied(Duration.ofSeconds(40), List.of(2, 3, 4)));
   }
 
-  /** Operator 2 has missed a deletion that the others have forgotten. */
+  /** In compatible mode, operator 2 may have missed a delete that the others have forgotten. */
   @Test
   void aLateJoinerDoesNotCopyAnOldValueThatOneReplicaHas() {
     nowSeconds += 20;
@@ -114,7 +113,7 @@ class JoinerScenarioTest {
     RecordVersion version = new RecordVersion((nowSeconds - age.toSeconds()) * 1_000_000);
     StoredRecord value =
         StoredRecord.value(Bytes.utf8("value"), new Expiration(nowSeconds + 3_600), version);
-    ShardCopy copy = new ShardCopy(attempts.getFirst(), Map.of(), nowSeconds);
+    ShardCopy copy = new ShardCopy(attempts.getFirst(), /* isNative= */ false, nowSeconds);
     return copy.passes().stream()
         .filter(pass -> holders.contains(pass.source().orElse(JOINER)))
         .anyMatch(pass -> copy.toStore(pass, KEY, value).isPresent());

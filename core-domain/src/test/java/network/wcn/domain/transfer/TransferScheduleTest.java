@@ -374,7 +374,7 @@ class TransferScheduleTest {
     assertEquals(1, attempts.size());
     assertEquals(
         List.of(new ShardCopy.Pass.Sweep()),
-        new ShardCopy(attempts.getFirst(), Map.of(), 0).passes());
+        new ShardCopy(attempts.getFirst(), /* isNative= */ true, 0).passes());
     return attempts.getFirst().id();
   }
 

@@ -13,6 +13,7 @@ import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -118,7 +119,7 @@ class CompareAndSetVectorsTest {
 
   @Test
   void aRejectedPrepareNamesTheHigherBallot() {
-    three.promise(KEY, version(100));
+    three.promise(new MapKey(NAMESPACE, KEY.key()), version(100));
 
     assertCalls("rejected_prepare", three.run(CREATE));
   }

@@ -69,14 +69,17 @@ class ExtensionCodecTest {
             new Condition(new RecordVersion(4), Optional.of(Bytes.utf8("h"))),
             7));
     assertRequest(
-        "05 02 03 01 000109",
+        "05 02 03 01 00010900",
         new Operation.ListKeys(Namespace.SHARED, KEY.key(), new ShardId(2), 3),
-        new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, 9));
+        new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, 9, RequestTrailer.Scope.ALL));
     assertRequest(
-        "02 05 01016c",
+        "03 00",
         new Operation.GetExp(KEY),
-        new RequestTrailer.Ballot(FIVE, Optional.of(Bytes.utf8("l"))));
-    assertRequest("03", new Operation.GetExp(KEY), new RequestTrailer.LongLifetime());
+        new RequestTrailer.Write(/* allowsLongLifetime= */ true, RecordVersion.NONE));
+    assertRequest(
+        "08 05",
+        new Operation.GetExp(KEY),
+        new RequestTrailer.Write(/* allowsLongLifetime= */ false, FIVE));
   }
 
   @Test
@@ -87,13 +90,9 @@ class ExtensionCodecTest {
         "06 01 016b0109 808004",
         new Answer.Keys(List.of(new ListedKey(KEY.key(), true, 9)), ShardId.COUNT));
     assertResponse(
-        "04 00 01 01 01060500 016c 00",
+        "0e 05 01 00",
         new Answer.Expires(Optional.empty()),
-        new ReplicaMetadata.Vote(
-            RecordVersion.NONE,
-            true,
-            Optional.of(StoredRecord.value(Bytes.utf8("l"), new Expiration(6), FIVE)),
-            Optional.empty()));
+        new ReplicaMetadata.Vote(FIVE, true, Optional.empty()));
   }
 
   @Test

@@ -6,13 +6,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
@@ -21,20 +21,23 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.GuardedWrite;
-import network.wcn.domain.replication.RepairBudget;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
@@ -42,7 +45,7 @@ import network.wcn.domain.replication.reads.StorageReads;
  * Runs the real coordinator against replicas in memory. Every message passes through the codec, and
  * those of the client and one replica are recorded.
  */
-final class RecordedReplicas implements RepairBudget {
+final class RecordedReplicas {
   static final long NOW = 1_800_000_000;
   private static final long KEYSPACE_VERSION = 2;
 
@@ -80,12 +83,12 @@ final class RecordedReplicas implements RepairBudget {
     stores.forEach(store -> store.merge(key, record));
   }
 
-  void promise(RecordKey key, RecordVersion ballot) {
-    var prepare =
-        new StorageRequest(
-            new Operation.GetExp(key),
-            OptionalLong.of(KEYSPACE_VERSION),
-            Optional.of(new RequestTrailer.Ballot(ballot, Optional.empty())));
+  void promise(MapKey key, RecordVersion ballot) {
+    StorageRequest prepare =
+        ReplicaMessages.toWire(
+            new ReplicaRequest.Prepare(
+                KeySelection.of(key), ballot, RequestTrailer.Detail.HEADERS, NOW * 1_000),
+            KEYSPACE_VERSION);
     for (int replica = 0; replica < stores.size(); replica++) {
       StorageResponse _ = serve(replica, prepare);
     }
@@ -94,10 +97,15 @@ final class RecordedReplicas implements RepairBudget {
   private StorageResponse coordinate(Operation operation) {
     List<Integer> all = IntStream.range(0, stores.size()).boxed().toList();
     Coordination coordination =
-        Coordination.of(
+        Coordinations.of(
             operation,
             new CoordinationContext(
-                KEYSPACE_VERSION, NOW, new MajorityQuorum(all), ReadPlan.ofAll(all), this));
+                KEYSPACE_VERSION,
+                NOW * 1_000,
+                new MajorityQuorum(all),
+                ReadPlan.ofAll(all),
+                /* isOverloaded= */ false,
+                NetworkReleases.NONE.finalizing(ReleaseFence.OWN)));
     List<CoordinatorEffect> effects = new ArrayList<>(coordination.begin());
     while (true) {
       // Every replica replies before a timer fires.
@@ -115,9 +123,8 @@ final class RecordedReplicas implements RepairBudget {
 
   private ReplicaReply call(int replica, StorageRequest sent) {
     if (rival.isPresent()
-        && sent.trailer().orElse(null) instanceof RequestTrailer.Ballot ballot
-        && ballot.log().isPresent()) {
-      promise(((Operation.RecordRead) sent.operation()).recordKey(), rival.get());
+        && ReplicaMessages.fromWire(sent).orElseThrow() instanceof ReplicaRequest.Accept accept) {
+      promise(accept.key(), rival.get());
       rival = Optional.empty();
     }
     RpcMethod method = StorageCodec.method(sent.operation());
@@ -135,7 +142,7 @@ final class RecordedReplicas implements RepairBudget {
     MissingShards missing =
         isIncomplete && replica == 0 ? MissingShards.all(1) : MissingShards.NONE;
     StorageReads reads = new StorageReads(store, PageLimits.DEFAULT, () -> missing, () -> false);
-    return switch (new ReplicaHandler(reads, () -> missing, new FieldSummaries(), () -> NOW)
+    return switch (new ReplicaHandler(reads, () -> missing, () -> NOW)
         .handle(request, NOW * 1_000)) {
       case ReplicaStep.CommitGuarded(_, var write) -> store.apply(write);
       case ReplicaStep.Commit(_, var key, var record) -> {
@@ -146,14 +153,6 @@ final class RecordedReplicas implements RepairBudget {
       default -> throw new AssertionError(request);
     };
   }
-
-  @Override
-  public boolean tryBegin() {
-    return false;
-  }
-
-  @Override
-  public void end() {}
 
   private record Store(Map<RecordKey, StoredRecord> records) implements RecordReader {
     void merge(RecordKey key, StoredRecord record) {

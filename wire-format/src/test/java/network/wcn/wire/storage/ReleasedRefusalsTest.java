@@ -26,7 +26,6 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.CoordinatorAdmission;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.listing.KeyPages;
-import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.usage.ClientAdmission;
 import network.wcn.domain.usage.ClientQuota;
 import network.wcn.domain.usage.NamespaceUsage;
@@ -125,7 +124,7 @@ class ReleasedRefusalsTest {
   /** After any other refusal of a local decision, the outcome is unknown. */
   @Test
   void aDeclinedLocalDecision() {
-    assertInternal("INVALID: this is a request for a coordinator", LocalDecision.DECLINED);
+    assertInternal("INVALID: this is a request for a coordinator", Refusal.Kind.DECLINED.refusal());
   }
 
   /** It makes the coordinator overwrite the record with a ballot. */

@@ -1,92 +1,81 @@
 package network.wcn.wire.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.Turn;
-import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairHistory;
-import network.wcn.domain.replication.paxos.DecisionLog;
-import network.wcn.domain.replication.paxos.DecisionLogFormat;
 import org.junit.jupiter.api.Test;
 
-/** Reads the state of GC and the logs of compare-and-set, as release 0.6.0 encoded them. */
+/** Reads the state of GC as releases have stored it. */
 class ReleasedStateTest {
   private static final long NOW = 1_800_000_000;
   private static final long GENERATION = 1_799_000_000_000_000L;
-  private static final RecordVersion BALLOT = new RecordVersion(NOW * 1_000_000 + 10);
 
-  private static final Bytes GC_FILE =
+  private static final Bytes FORMAT_1 =
       Bytes.fromHex(
           "01" // format
               + "80a4a7da06e0c7ffffffffffffff01ac02" // a clock that has jumped back
               + "c4a3a7da06a89fa7da06" // expired by, forgotten by
               + "01040003" // a history of keyspace version 4, with three peers
               + "0080e0cd9fe5859903a89fa7da060000" // confirmed
-              + "0280c0b9fad7e89803e8d8ffd9060f00" // given up
-              + "c80100000001" // legacy
+              + "0280c0b9fad7e89803e8d8ffd9060f00" // away for a week
+              + "c80100000001" // of the reference
               + "a89fa7da0680e0cd9fe5859903f0a204" // round, generation caught up, bytes held
               + "01be1184fa046f77"); // checksum
 
-  private static final Bytes LOG_WITH_MILLISECOND =
+  private static final Bytes FORMAT_2 =
       Bytes.fromHex(
-          "0100000000000000000002"
-              + "3c9745b4b7ed00fa00000000000000000006651716b6dd0a" // annex
-              + "0000000000000008000665172898800a0006651716b6dd0a"
-              + "010006651716b6dd0a000000006b49d23d74776f");
+          "02" // format
+              + "80a4a7da06e0c7ffffffffffffff01ac02" // a clock that has jumped back
+              + "c4a3a7da06a89fa7da06" // expired by, GC horizon
+              + "01040003" // a history of keyspace version 4, with three peers
+              + "0080e0cd9fe5859903a89fa7da060000" // confirmed
+              + "0280c0b9fad7e89803e8d8ffd9060f00" // away for a week
+              + "c80100000001" // of the reference
+              + "a89fa7da0680e0cd9fe5859903f0a204" // round, generation caught up, bytes held
+              + "090900" // fetched
+              + "070700" // settled
+              + "00"); // checksum
 
-  private static final Bytes LOG_WITH_TURN =
-      Bytes.fromHex(
-          "0100000000000000000003"
-              + "d732562f0eae002800000000000000000006651728988005" // annex
-              + "000000000000000700066517289880000006651716b6dd00"
-              + "0000000000000008000665172898800a0000000000000000"
-              + "010006651716b6dd00000000006b49e0106f6e65");
-
-  @Test
-  void theGcFileKeepsAPeerThatWasGivenUpAndALegacyPeer() {
-    var givenUp =
-        new RepairHistory.Peer(1_798_000_000_000_000L, 0, NOW - 15 * 43_200 - 600, 15, false);
+  private static GcState state(long horizonSeconds, long fetchedSeconds, long settledSeconds) {
     var peers =
         Map.of(
-            0, new RepairHistory.Peer(GENERATION, 0, NOW - 600, 0, false),
-            2, givenUp,
-            200, new RepairHistory.Peer(0, 0, 0, 0, true));
+            0,
+                new RepairHistory.Peer(
+                    GENERATION, fetchedSeconds, NOW - 600, settledSeconds, 0, false),
+            2,
+                new RepairHistory.Peer(
+                    1_798_000_000_000_000L,
+                    fetchedSeconds,
+                    NOW - 15 * 43_200 - 600,
+                    settledSeconds,
+                    15,
+                    false),
+            200, new RepairHistory.Peer(0, 0, 0, 0, 0, true));
     var history = new RepairHistory(4, false, new TreeMap<>(peers), NOW - 600, GENERATION, 70_000);
-    var state =
-        new GcState(new GcClock(NOW, -7_200, 300), NOW - 60, NOW - 600, Optional.of(history));
+    return new GcState(
+        new GcClock(NOW, -7_200, 300), NOW - 60, horizonSeconds, Optional.of(history));
+  }
 
-    assertEquals(state, GcStateCodec.decode(GC_FILE));
-    assertEquals(GC_FILE, GcStateCodec.encode(state));
-    assertTrue(givenUp.isGivenUp());
+  /** Earlier releases gave up on replicas, so their horizon proves nothing about the others. */
+  @Test
+  void format1IsReadWithoutItsGcHorizon() {
+    GcState state = GcStateCodec.decode(FORMAT_1);
+
+    assertEquals(state(0, 0, 0), state);
+    assertEquals(0, state.cutoffAt(NOW).tombstoneSeconds());
   }
 
   @Test
-  void gcWaitsForNeitherOfThesePeers() {
-    assertEquals(NOW - 600, GcStateCodec.decode(GC_FILE).cutoffAt(NOW).tombstoneSeconds());
-  }
+  void format2KeepsTheGcHorizonAndTheTimesOfEachPeer() {
+    GcState state = state(NOW - 600, 9, 7);
 
-  @Test
-  void aLogKeepsTheMillisecondOfItsWrite() {
-    DecisionLog log = DecisionLogFormat.decode(LOG_WITH_MILLISECOND, BALLOT).orElseThrow();
-
-    assertEquals(
-        NOW * 1_000 + 60_250, log.write().orElseThrow().header().expiration().unixMillis());
-    assertEquals(List.of(8L), log.decisions().stream().map(DecisionLog.Decision::id).toList());
-  }
-
-  @Test
-  void aLogKeepsATurn() {
-    DecisionLog log = DecisionLogFormat.decode(LOG_WITH_TURN, BALLOT).orElseThrow();
-
-    assertEquals(Optional.of(new Turn(new RecordVersion(NOW * 1_000_000 + 5), 40)), log.turn());
-    assertEquals(List.of(7L, 8L), log.decisions().stream().map(DecisionLog.Decision::id).toList());
+    assertEquals(FORMAT_2.toHex(), GcStateCodec.encode(state).toHex());
+    assertEquals(state, GcStateCodec.decode(FORMAT_2));
   }
 }

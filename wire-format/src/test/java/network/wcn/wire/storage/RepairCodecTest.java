@@ -47,7 +47,7 @@ class RepairCodecTest {
   private static final String RANGE_HEX = "ff".repeat(8_192) + "01" + KEY_HEX + "00";
   private static final RepairHistory HISTORY =
       new RepairHistory(
-          1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 0, 4, 5, false))), 6, 7, 8);
+          1, true, new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 0, 4, 0, 5, false))), 6, 7, 8);
   private static final String HISTORY_HEX = "0101" + "010203040500" + "060708";
   private static final Bytes DIGEST = Bytes.fromHex("ab".repeat(32));
   private static final RepairProgress PROGRESS = new RepairProgress(300, 2);
@@ -120,7 +120,7 @@ class RepairCodecTest {
   @Test
   void fetchTimesAreInTheTrailerAndInTheFile() {
     RepairHistory history =
-        HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 5, false))));
+        HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 1, 5, false))));
     RepairRequest checkIn = new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS);
     RepairReply status =
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);

@@ -17,14 +17,13 @@ import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.record.StoredField;
 import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.reads.PageLimits;
@@ -42,12 +41,6 @@ class StorageCodecTest {
         StorageCodec.method(request.operation()), StorageCodec.encodeRequest(request));
   }
 
-  private RequestTrailer anyTrailer() {
-    return any.coin()
-        ? new RequestTrailer.Repair(any.header())
-        : new RequestTrailer.Read(any.oneOf(List.of(Detail.values())), any.u64());
-  }
-
   @Test
   void everyRequestComesBack() {
     for (int i = 0; i < 5_000; i++) {
@@ -55,7 +48,7 @@ class StorageCodecTest {
           new StorageRequest(
               any.operation(),
               any.coin() ? OptionalLong.of(any.u64()) : OptionalLong.empty(),
-              any.optional(this::anyTrailer));
+              any.optional(any::trailer));
       assertEquals(request, afterTheWire(request), "seed " + SEED + ", round " + i);
     }
   }
@@ -86,8 +79,12 @@ class StorageCodecTest {
       case Operation.GetExp _ ->
           succeeded(operation, new Answer.Expires(any.optional(any::expiration)), anyHidden());
       case Operation.HCard _ ->
-          succeeded(operation, new Answer.Cardinality(any.u64()), anyDigest());
-      case Operation.HScan _ -> anyPageResponse(operation);
+          succeeded(operation, new Answer.Cardinality(any.u64()), any.metadataOfMap());
+      case Operation.HScan _ ->
+          succeeded(
+              operation,
+              new Answer.Page(new MapPage(any.list(6, any::entry), any.coin())),
+              any.metadataOfMap());
       case Operation.Write _ -> succeeded(operation, Answer.Done.INSTANCE, anyHidden());
       case Operation.Extension other -> throw new IllegalArgumentException("unexpected: " + other);
     };
@@ -101,11 +98,11 @@ class StorageCodecTest {
   private ReplicaMetadata anyHidden() {
     return any.coin()
         ? new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty())
-        : new ReplicaMetadata.OfRecord(Optional.of(any.header()), any.optional(any::bytes));
-  }
-
-  private ReplicaMetadata anyDigest() {
-    return new ReplicaMetadata.OfDigest(any.u64(), any.u64(), any.optional(any::bytes));
+        : new ReplicaMetadata.OfRecord(
+            Optional.of(any.header()),
+            any.optional(any::bytes),
+            any.optional(any::storedHeader),
+            any.u64());
   }
 
   private ResponseCase anyRecordResponse(Operation operation) {
@@ -121,52 +118,6 @@ class StorageCodecTest {
     return new LiveRecord(any.bytes(), header.expiration(), header.version());
   }
 
-  private ResponseCase anyPageResponse(Operation operation) {
-    List<MapEntry> entries = new ArrayList<>();
-    List<ReplicaMetadata.FieldHeader> fields =
-        any.list(
-            6,
-            () -> {
-              Bytes field = any.bytes();
-              RecordHeader header = any.header();
-              boolean live = header.kind() == PayloadKind.VALUE && any.coin();
-              if (live) {
-                entries.add(new MapEntry(field, live(header)));
-              }
-              return new ReplicaMetadata.FieldHeader(
-                  field, header, live ? Optional.empty() : any.optional(any::bytes));
-            });
-    if (any.below(4) == 0) {
-      entries.add(any.entry());
-    }
-    ReplicaMetadata metadata = any.below(4) == 0 ? anyDigest() : new ReplicaMetadata.OfPage(fields);
-    return succeeded(operation, new Answer.Page(new MapPage(entries, any.coin())), metadata);
-  }
-
-  @Test
-  void metadataOfAPagesLiveFieldTakesTwoBytes() {
-    List<MapEntry> entries = new ArrayList<>();
-    List<ReplicaMetadata.FieldHeader> fields = new ArrayList<>();
-    for (int i = 0; i < 100; i++) {
-      StoredRecord record =
-          StoredRecord.value(
-              any.bytes(32),
-              new Expiration(2_000_000_000),
-              new RecordVersion(1_770_000_000_000_000L + i));
-      Bytes field = any.bytes(32);
-      entries.add(new MapEntry(field, live(record.header())));
-      fields.add(new ReplicaMetadata.FieldHeader(field, record.header(), Optional.empty()));
-    }
-    Answer page = new Answer.Page(new MapPage(entries, false));
-    Bytes plain = StorageCodec.encodeResponse(StorageResponse.of(page));
-    Bytes withMetadata =
-        StorageCodec.encodeResponse(
-            new StorageResponse.Succeeded(page, Optional.of(new ReplicaMetadata.OfPage(fields))));
-    assertEquals(
-        200,
-        withMetadata.size() - plain.size() - "f7 57 43 4e 01 ca 01 / 01 64".split(" ").length + 1);
-  }
-
   @Test
   void aFullPageOfTheSmallestAndTheGreatestEntriesFitsIntoOneFrame() {
     PageLimits limits = PageLimits.DEFAULT;
@@ -177,21 +128,20 @@ class StorageCodecTest {
   /** Returns the size of a page of as many live and dead entries, all of it in the fields. */
   private int sizeOfPage(int count, int fieldSize) {
     List<MapEntry> entries = new ArrayList<>();
-    List<ReplicaMetadata.FieldHeader> fields = new ArrayList<>();
+    List<StoredField> fields = new ArrayList<>();
     Expiration last = new Expiration(-1L);
     RecordVersion newest = new RecordVersion(-1L);
-    RecordHeader alive = new RecordHeader(PayloadKind.VALUE, new RecordVersion(-2L), last, newest);
     RecordHeader dead =
         new RecordHeader(PayloadKind.TOMBSTONE, new RecordVersion(-2L), last, newest);
     Bytes field = any.bytes(fieldSize);
     for (int i = 0; i < count; i++) {
       entries.add(new MapEntry(field, new LiveRecord(Bytes.empty(), last, newest)));
-      fields.add(new ReplicaMetadata.FieldHeader(field, alive, Optional.empty()));
       if (count > 4) {
-        fields.add(new ReplicaMetadata.FieldHeader(Bytes.of((byte) i), dead, Optional.empty()));
+        fields.add(new StoredField(Bytes.of((byte) i), dead));
       }
     }
-    ReplicaMetadata metadata = new ReplicaMetadata.OfPage(fields);
+    ReplicaMetadata metadata =
+        new ReplicaMetadata.OfPage(count, -1L, Optional.of(field), DeadFields.NONE, fields);
     Answer page = new Answer.Page(new MapPage(entries, true));
     return StorageCodec.encodeResponse(new StorageResponse.Succeeded(page, Optional.of(metadata)))
         .size();
@@ -212,7 +162,7 @@ class StorageCodecTest {
     for (int i = 0; i < 1_000; i++) {
       var request =
           new StorageRequest(
-              any.operation(), OptionalLong.of(any.u64()), any.optional(this::anyTrailer));
+              any.operation(), OptionalLong.of(any.u64()), any.optional(any::trailer));
       Payload payload = StoragePayloads.withRun(StoragePayloads.of(request), i);
       for (Payload received : List.of(payload, payload.encoded())) {
         assertEquals(

@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
@@ -18,12 +16,10 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
 import network.wcn.domain.replication.StorageRequest;
-import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.Arbitraries;
 import org.junit.jupiter.api.Test;
 
@@ -93,12 +89,12 @@ class TrailerTest {
                 new Operation.Get(new RecordKey.Single(any.namespace(), Bytes.empty()))));
     Bytes payload = value.concat(Bytes.fromHex("f757434e01" + "05" + "00020a" + "beef" + "77"));
     assertEquals(
-        Optional.of(new RequestTrailer.Read(Detail.DIGEST, 10)),
+        Optional.of(new RequestTrailer.Read(Detail.DIGEST, 10, RequestTrailer.Scope.ALL)),
         StorageCodec.decodeRequest(StorageMethod.GET, payload).trailer());
   }
 
   @Test
-  void aRepairWritesBothRegisters() {
+  void aRepairCarriesBothVersions() {
     StorageRequest request = afterTheWire(with(aSet(), new RequestTrailer.Repair(EXTENDED)));
     assertEquals(Optional.of(new StoredRecord(EXTENDED, Bytes.utf8("value"))), request.incoming());
   }
@@ -130,50 +126,12 @@ class TrailerTest {
   @Test
   void aScopeIsOneByteBehindWhatEarlierReleasesRead() {
     Operation get = new Operation.Get(new RecordKey.Single(any.namespace(), Bytes.empty()));
-    Map.of(
-            Scope.ALL,
-            "0300020a",
-            Scope.LIVE,
-            "0400020a01",
-            Scope.COUNT,
-            "0400020a02",
-            Scope.RETAINED,
-            "0400020a03")
+    Map.of(Scope.ALL, "0400020a00", Scope.LIVE, "0400020a01")
         .forEach((scope, body) -> {
           StorageRequest request = with(get, new RequestTrailer.Read(Detail.DIGEST, 10, scope));
 
           assertTrue(StorageCodec.encodeRequest(request).toHex().endsWith("f757434e01" + body));
           assertEquals(request, afterTheWire(request));
         });
-  }
-
-  @Test
-  void theEndAtADeadFieldIsOneByteBehindAPageOrDigest() {
-    Answer page = new Answer.Page(new MapPage(List.of(), true));
-    Map.of(
-            new ReplicaMetadata.OfPage(List.of(), true), "03010001",
-            new ReplicaMetadata.OfDigest(0, 7, Optional.of(Bytes.utf8("f")), true),
-                "0702000701016601")
-        .forEach((metadata, body) -> {
-          StorageResponse response = new StorageResponse.Succeeded(page, Optional.of(metadata));
-          Bytes encoded = StorageCodec.encodeResponse(response);
-
-          assertTrue(encoded.toHex().endsWith("f757434e01" + body), encoded.toHex());
-          assertEquals(response, StorageCodec.decodeResponse(StorageMethod.HSCAN, encoded));
-        });
-  }
-
-  @Test
-  void aPauseStandsBeforeTheMetadataThatItBelongsTo() {
-    ReplicaMetadata nothing = new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty());
-    StorageResponse response =
-        new StorageResponse.Succeeded(
-            new Answer.Found(Optional.empty()),
-            Optional.of(new ReplicaMetadata.Paused(nothing, 10)));
-
-    Bytes encoded = StorageCodec.encodeResponse(response);
-
-    assertTrue(encoded.toHex().endsWith("f757434e0104030a0000"), encoded.toHex());
-    assertEquals(response, StorageCodec.decodeResponse(StorageMethod.GET, encoded));
   }
 }

@@ -16,8 +16,10 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.wire.Vectors;
 import org.junit.jupiter.api.DynamicTest;
@@ -160,7 +162,10 @@ class MergeVectorsTest {
         case "write_data" -> merge(StoredValue.decode(Vectors.hex(op, "hex")).record());
         case "now" -> nowUnixSeconds = op.get("unix_seconds").asLong();
         case "full manual compaction" ->
-            stored = stored.filter(record -> record.header().isRemembered(nowUnixSeconds));
+            stored =
+                stored.filter(record ->
+                    GcCutoff.at(nowUnixSeconds).verdictOn(record.header())
+                        != Retention.Verdict.REMOVE);
         default -> throw new IllegalArgumentException(op.toString());
       }
     }

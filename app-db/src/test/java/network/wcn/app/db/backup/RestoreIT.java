@@ -20,11 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.BackupRow;
 import network.wcn.domain.maintenance.DatabaseBackupProblem;
 import network.wcn.domain.release.ReleaseFence;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
 import network.wcn.port.backup.StoreEngine;
@@ -36,7 +34,6 @@ import network.wcn.port.storage.engine.StoreDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -272,27 +269,6 @@ class RestoreIT extends BackupFixture {
     backups.restore(Optional.empty(), nameOf(row));
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertEquals(before, recordsOf(shop.store));
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"23, 65536", "25, 0"})
-  void aBackupOfARecentCopyFromTheReferenceCountsAsOneForADayAfterItsRestore(
-      int hoursAfterCopy, int shardsFromReference) throws IOException {
-    BackupRow row;
-    try (TestDatabase lost = new TestDatabase(directory)) {
-      lost.store.origin().add(ReferenceOrigin.of(ShardSet.ALL, TestDatabase.NOON));
-      lost.clockSeconds.addAndGet(hoursAfterCopy * 3_600L);
-      row = lost.backups().backUp(lost.store);
-    }
-    network.wcn.port.storage.engine.FileTree.remove(directory.resolve("rocksdb"));
-
-    try (TestDatabase shop = new TestDatabase(directory)) {
-      shop.clockSeconds.addAndGet(30 * 3_600);
-      shop.backups().restore(Optional.of(shop.store), nameOf(row));
-      shop.clockSeconds.addAndGet(23 * 3_600);
-
-      assertEquals(shardsFromReference, shop.store.origin().recentShardCount());
     }
   }
 

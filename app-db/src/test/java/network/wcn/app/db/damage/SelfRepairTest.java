@@ -127,7 +127,7 @@ class SelfRepairTest {
   private void saveReferencePeers(int count) {
     SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>();
     IntStream.rangeClosed(1, 4)
-        .forEach(slot -> peers.put(slot, new RepairHistory.Peer(1, 1, 1, 0, slot <= count)));
+        .forEach(slot -> peers.put(slot, new RepairHistory.Peer(1, 1, 1, 1, 0, slot <= count)));
     RepairHistory history = new RepairHistory(0, false, peers, 1, 1, 0);
     GcFile.save(directory, new GcState(GcClock.at(1), 1, 1, Optional.of(history)));
   }

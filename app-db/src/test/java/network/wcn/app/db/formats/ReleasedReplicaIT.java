@@ -78,7 +78,7 @@ class ReleasedReplicaIT {
 
   @Test
   void gcKnowsThatBothPeersWereRepaired() {
-    var peer = new RepairHistory.Peer(GENERATION, 0, 1_798_714_600, 0, false);
+    var peer = new RepairHistory.Peer(GENERATION, 0, 1_798_714_600, 0, 0, false);
     var history =
         new RepairHistory(
             1, false, new TreeMap<>(Map.of(0, peer, 2, peer)), 1_798_714_559, GENERATION, 0);
@@ -86,7 +86,10 @@ class ReleasedReplicaIT {
     try (RestorableStore store = open()) {
       assertEquals(
           new GcState(
-              GcClock.at(1_798_714_601), 1_798_714_589, 1_798_714_589, Optional.of(history)),
+              GcClock.at(1_798_714_601),
+              1_798_714_589,
+              /* gcHorizonSeconds= */ 0,
+              Optional.of(history)),
           GcFile.read(directory, store));
     }
   }

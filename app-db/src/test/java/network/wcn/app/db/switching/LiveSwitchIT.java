@@ -34,7 +34,6 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.switching.SwitchState.Phase;
 import network.wcn.harness.Extended;
 import network.wcn.port.metrics.Metrics;
@@ -65,7 +64,6 @@ class LiveSwitchIT {
   private RestorableStore store;
   private LiveSwitch live;
   private volatile Optional<Release> finalized = Optional.empty();
-  private volatile ReferenceOrigin origin = ReferenceOrigin.NONE;
 
   @BeforeEach
   void openStore() {
@@ -82,7 +80,6 @@ class LiveSwitchIT {
             directory,
             new LocalDatabase(store, directory),
             address -> new RemoteDatabase(transport, address, WallClock.system(), Ticker.system()),
-            imported -> origin = imported,
             () -> finalized.isPresent(),
             new LiveSwitch.Settings(8_192, Duration.ofMillis(1), Duration.ZERO),
             WallClock.system());
@@ -152,7 +149,6 @@ class LiveSwitchIT {
     assertTrue(copy().orThrow().has(Phase.COMPLETE));
     assertEquals(reference.records(), liveOfOurs());
     assertEquals(0, store.missing().count());
-    assertTrue(origin.isRecent(WallClock.system().unixSeconds()));
     assertFalse(live.isUnderWay(), "it takes part in full repair without a restart");
   }
 

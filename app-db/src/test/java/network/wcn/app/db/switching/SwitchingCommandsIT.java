@@ -186,7 +186,8 @@ class SwitchingCommandsIT {
 
   private static StorageResponse readDeleted(DatabaseAddress database) throws Exception {
     RequestTrailer wantsVersions =
-        new RequestTrailer.Read(RequestTrailer.Detail.FULL, WallClock.system().unixSeconds());
+        new RequestTrailer.Read(
+            RequestTrailer.Detail.FULL, WallClock.system().unixSeconds(), RequestTrailer.Scope.ALL);
     Bytes request =
         StorageCodec.encodeRequest(
             new StorageRequest(

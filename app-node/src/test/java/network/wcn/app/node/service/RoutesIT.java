@@ -264,7 +264,10 @@ class RoutesIT {
     await()
         .until(() -> {
           RequestTrailer whole =
-              new RequestTrailer.Read(RequestTrailer.Detail.FULL, WallClock.system().unixSeconds());
+              new RequestTrailer.Read(
+                  RequestTrailer.Detail.FULL,
+                  WallClock.system().unixSeconds(),
+                  RequestTrailer.Scope.ALL);
           StorageResponse response =
               askDirectly(CLIENT, request(new Operation.Get(expired.recordKey()), whole));
           Refusal refusal = assertInstanceOf(StorageResponse.Refused.class, response).refusal();

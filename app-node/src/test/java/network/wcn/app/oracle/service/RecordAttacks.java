@@ -89,8 +89,10 @@ public final class RecordAttacks {
     attacks.add(
         new ReplicaRequest.Repair(
             key, StoredRecord.value(Bytes.empty(), write.expiration(), write.version())));
-    attacks.add(new ReplicaRequest.Prepare(key, future));
-    attacks.add(new ReplicaRequest.Accept(key, future, greater));
+    attacks.add(
+        new ReplicaRequest.Prepare(
+            KeySelection.of(map), future, RequestTrailer.Detail.FULL, later.micros() / 1_000));
+    attacks.add(new ReplicaRequest.Accept(map, future, greater));
     attacks.addAll(atomicUpdates(write, later, new KeyChange.Put(greater, write.expiration())));
     attacks.addAll(atomicUpdates(write, later, new KeyChange.Expire(expired)));
     attacks.addAll(
@@ -125,8 +127,8 @@ public final class RecordAttacks {
             new UpdateId(1, 1, version),
             new Turn(version, 0));
     return List.of(
-        new ReplicaRequest.DecideKey(update, version.unixSeconds()),
-        new ReplicaRequest.PrepareKey(
+        new ReplicaRequest.Decide(update, /* isNative= */ true),
+        new ReplicaRequest.Prepare(
             selection, KeyLog.ballotFrom(version), RequestTrailer.Detail.FULL, unixMillis));
   }
 
@@ -141,7 +143,7 @@ public final class RecordAttacks {
     var log =
         new KeyLog(
             Map.of(logged, record),
-            version,
+            version.micros() / 1_000,
             version,
             List.of(),
             RecordVersion.NONE,
@@ -151,9 +153,8 @@ public final class RecordAttacks {
         repair,
         new ReplicaRequest.Write(repair.asWrite(), /* allowsLongLifetime= */ true),
         new ReplicaRequest.Decide(
-            new Operation.Conditional(repair.asWrite(), Condition.ABSENT, 1),
-            version.unixSeconds()),
-        new ReplicaRequest.AcceptKey(map, KeyLog.ballotFrom(version), KeyLogFormat.encode(log)),
-        new ReplicaRequest.CommitKey(map, KeyLog.ballotFrom(version), KeyLogFormat.encode(log)));
+            new Operation.Conditional(repair.asWrite(), Condition.ABSENT, 1), /* isNative= */ true),
+        new ReplicaRequest.Accept(map, KeyLog.ballotFrom(version), KeyLogFormat.encode(log)),
+        new ReplicaRequest.Commit(map, KeyLog.ballotFrom(version), KeyLogFormat.encode(log)));
   }
 }

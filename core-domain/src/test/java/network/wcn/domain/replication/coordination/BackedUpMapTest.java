@@ -81,15 +81,13 @@ class BackedUpMapTest {
     hash.replicas.isLost =
         ask ->
             ask.replica() == replica
-                && ask.request() instanceof ReplicaRequest.CommitKey
+                && ask.request() instanceof ReplicaRequest.Commit
                 && isFirst.getAndSet(false);
   }
 
   private void backUpDuringPurge() {
     Keyspace keyspace = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2)), SHARD);
-    BackupCopy backup =
-        BackupCopy.of(keyspace, SHARD, Set.of(), (_, _) -> 0, false, hash.replicas.now)
-            .orElseThrow();
+    BackupCopy backup = BackupCopy.of(keyspace, SHARD, Set.of(), hash.replicas.now).orElseThrow();
     copy(backup, 0);
     copy(backup, 1);
     hash.purge();
@@ -102,7 +100,7 @@ class BackedUpMapTest {
         .get(source)
         .forEach((key, record) ->
             backup
-                .toStore(source, key, record)
+                .toStore(key, record)
                 .ifPresent(kept -> restored.replicas.store(key, kept, 0, 1, 2, 3, 4)));
   }
 

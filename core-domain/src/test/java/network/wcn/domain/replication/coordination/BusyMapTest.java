@@ -66,7 +66,8 @@ class BusyMapTest {
   }
 
   private Optional<Turn> turn() {
-    return KeyLog.of(ReplicatedMap.KEY, stored(LOG), replicas.now).flatMap(KeyLog::turn);
+    return KeyLog.of(ReplicatedMap.KEY, KeyLog.encodedIn(stored(LOG)), replicas.now)
+        .flatMap(KeyLog::turn);
   }
 
   /** Lets the writer go on during each slow request. */
@@ -75,8 +76,8 @@ class BusyMapTest {
         ask -> {
           boolean isSlow =
               ask.request() instanceof ReplicaRequest.ScanFields
-                  || ask.request() instanceof ReplicaRequest.Read
-                  || (ask.request() instanceof ReplicaRequest.PrepareKey prepare
+                  || ask.request() instanceof ReplicaRequest.ReadPage
+                  || (ask.request() instanceof ReplicaRequest.Prepare prepare
                       && prepare.selection().fields().size() > 1);
           if (isSlow && ask.replica() == 2) {
             advanceWriter();
@@ -90,7 +91,7 @@ class BusyMapTest {
     Deque<CoordinatorEffect> effects = new ArrayDeque<>();
     if (write == null) {
       Operation next = nextWrite();
-      write = Coordination.of(next, replicas.contextOf(next));
+      write = Coordinations.of(next, replicas.contextOf(next));
       timers.clear();
       effects.addAll(write.begin());
     }
@@ -137,8 +138,9 @@ class BusyMapTest {
   private void holdTurn() {
     var since = new RecordVersion(replicas.now * 1_000_000);
     KeyLog log = KeyLog.EMPTY.withTurn(Optional.of(new Turn(since, Turn.MAX_HOLD_MILLIS)));
-    var promise = StoredRecord.bareExpiration(hash.in(3_600), hash.clientTime());
-    replicas.store(LOG, log.stateAt(since).merge(promise), 0, 1, 2, 3, 4);
+    var promise = StoredRecord.value(Bytes.empty(), hash.in(3_600), hash.clientTime());
+    replicas.store(LOG, log.stateAt(since), 0, 1, 2, 3, 4);
+    replicas.store(KeyLog.promiseKey(ReplicatedMap.KEY), promise, 0, 1, 2, 3, 4);
   }
 
   @Test

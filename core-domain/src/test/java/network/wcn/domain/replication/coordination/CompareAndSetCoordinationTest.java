@@ -14,14 +14,17 @@ import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,6 +53,14 @@ class CompareAndSetCoordinationTest {
         .map(store -> store.get(LOCK))
         .filter(record -> record != null && record.payload().toUtf8().equals(value))
         .count();
+  }
+
+  private void promiseToARival(int replica, RecordVersion ballot) {
+    KeySelection selection = KeySelection.of(new MapKey(LOCK.namespace(), LOCK.key()));
+    var rival =
+        new ReplicaRequest.Prepare(
+            selection, ballot, RequestTrailer.Detail.HEADERS, MICROS / 1_000);
+    replicas.serve(replica, ReplicaMessages.toWire(rival, 0));
   }
 
   private static boolean isAccept(CoordinatorEffect.Ask ask) {
@@ -94,7 +105,7 @@ class CompareAndSetCoordinationTest {
 
   @Test
   void aWriteThatIsChosenAndNotCommittedIsUnknown() {
-    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair && ask.replica() > 1;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit && ask.replica() > 1;
     assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
   }
 
@@ -135,19 +146,18 @@ class CompareAndSetCoordinationTest {
     IntStream.of(0, 1, 4)
         .forEach(replica ->
             replicas.store(LOCK, StoredRecord.tombstone(new RecordVersion(MICROS + 50)), replica));
-    replicas.ofEarlierRelease.addAll(List.of(0, 1));
+    replicas.useCompatibleMode(0, 1);
     assertEquals(
         new Answer.Decided(Outcome.APPLIED, new RecordVersion(MICROS + 51)),
         replicas.answerOf(take(1)));
 
-    replicas.ofEarlierRelease.add(2);
+    replicas.useCompatibleMode(2);
     assertEquals(
         Failures.unsupportedByReplicas("a conditional write"), replicas.refusalOf(take(2)));
   }
 
   private void switchThreeOperators() {
-    replicas.switchedToday.addAll(List.of(0, 1, 2));
-    replicas.ofEarlierRelease.addAll(List.of(3, 4));
+    replicas.useCompatibleMode(3, 4);
   }
 
   @Test
@@ -167,22 +177,6 @@ class CompareAndSetCoordinationTest {
 
     assertEquals(Outcome.APPLIED, outcomeOf(1));
     assertEquals(5, holders("by 1"));
-  }
-
-  /**
-   * Replicas 2, 3 and 4 have acknowledged a delete. Then 2 has switched, and lost its tombstone.
-   */
-  @Test
-  void aWriteIsRefusedWhileItWouldLoseToAValueThatTheReferenceHasDeleted() {
-    replicas.ofEarlierRelease.addAll(List.of(3, 4));
-    replicas.switchedToday.add(2);
-    replicas.store(LOCK, value("deleted", -FIVE_MINUTES_MICROS + 10), 0, 1);
-
-    assertTrue(replicas.refusalOf(take(1)).isNetwork());
-    assertEquals(0, holders("by 1"));
-
-    assertEquals(Outcome.APPLIED, outcomeOf(11));
-    assertEquals(5, holders("by 11"));
   }
 
   @Test
@@ -216,9 +210,7 @@ class CompareAndSetCoordinationTest {
         ask -> {
           long elapsedMillis =
               replicas.calls + replicas.pauses.stream().mapToLong(Duration::toMillis).sum();
-          var rival =
-              new ReplicaRequest.Prepare(LOCK, new RecordVersion(MICROS + elapsedMillis * 1_000));
-          replicas.serve(ask.replica(), ReplicaMessages.toWire(rival, ask.keyspaceVersion()));
+          promiseToARival(ask.replica(), new RecordVersion(MICROS + elapsedMillis * 1_000));
           return false;
         };
 
@@ -230,9 +222,8 @@ class CompareAndSetCoordinationTest {
   void aCoordinatorThatIsAlwaysOutbidPausesLongerAndGivesUp() {
     replicas.isLost =
         ask -> {
-          if (ask.request() instanceof ReplicaRequest.Accept(var key, var ballot, _)) {
-            var rival = new ReplicaRequest.Prepare(key, new RecordVersion(ballot.micros() + 1));
-            replicas.serve(ask.replica(), ReplicaMessages.toWire(rival, ask.keyspaceVersion()));
+          if (ask.request() instanceof ReplicaRequest.Accept accept) {
+            promiseToARival(ask.replica(), accept.ballot().next());
           }
           return false;
         };
@@ -290,7 +281,10 @@ class CompareAndSetCoordinationTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aWriteOutranksATtlChangeIfAReplicaMayBeOfTheReference(boolean isSilent) {
-    (isSilent ? replicas.silent : replicas.ofEarlierRelease).add(4);
+    replicas.useCompatibleMode(4);
+    if (isSilent) {
+      replicas.silent.add(4);
+    }
     replaceAfterTtlChange();
     replicas.store(LOCK, value("old", 300), 0, 1, 2, 3);
     assertEquals(value("by 400", 301), replicas.stores.getFirst().get(LOCK));
@@ -342,7 +336,7 @@ class CompareAndSetCoordinationTest {
 
   @Test
   void settlingCommitsAWriteThatReadsCouldNotSee() {
-    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit;
     assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
     replicas.stop();
     assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));
@@ -363,14 +357,14 @@ class CompareAndSetCoordinationTest {
         2,
         3,
         4);
-    replicas.switchedToday.add(0);
+    replicas.useCompatibleMode();
     Operation replace =
         new Operation.Conditional(
             new Operation.Set(
                 LOCK, Bytes.utf8("next"), Expiration.NEVER, new RecordVersion(MICROS)),
             new Condition(renewed, Optional.empty()),
             1);
-    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Repair && ask.replica() > 0;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit && ask.replica() > 0;
     assertTrue(replicas.refusalOf(replace).hasUnknownOutcome());
     replicas.stop();
 

@@ -1,10 +1,8 @@
 package network.wcn.domain.replication.coordination;
 
-import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.joint;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
-import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,14 +13,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
@@ -34,7 +29,7 @@ class FailedReadTest {
   private static final Operation.HScan SCAN = new Operation.HScan(MAP, 10, Optional.empty());
   private static final Operation COUNT = new Operation.HCard(MAP);
 
-  private final ReplicaGroup group = new ReplicaGroup(5);
+  private final ReplicaGroup group = new ReplicaGroup();
 
   private void assertRefusedWith(String words) {
     group.settle();
@@ -67,47 +62,6 @@ class FailedReadTest {
   }
 
   @Test
-  void aMapReadGivesUpAtOnceOnThreeAnswersThatDoNotFit() {
-    var ofRecord = new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty());
-    group.distort(0, _ -> StorageResponse.of(Answer.Done.INSTANCE));
-    group.distort(
-        1, _ -> new StorageResponse.Succeeded(new Answer.Cardinality(0), Optional.of(ofRecord)));
-    group.distort(
-        2,
-        _ ->
-            new StorageResponse.Succeeded(
-                new Answer.Cardinality(0), Optional.of(new ReplicaMetadata.Paused(ofRecord, NOW))));
-    group.begin(COUNT);
-
-    assertRefusedWith("3 without answer");
-    assertEquals(5, group.sent().size());
-  }
-
-  @ParameterizedTest
-  @ValueSource(ints = {1, 2})
-  void replicasOfTheReferenceMayFailInAnyRoundOfACount(int roundsBefore) {
-    group.makePlain(0, 1, 2, 3, 4);
-    group.store(field("a"), value("1", 1), 0, 1, 2, 3, 4);
-    group.begin(COUNT);
-    for (int round = 0; round < roundsBefore; round++) {
-      group.deliver(0, 1, 2);
-    }
-
-    group.kill(0, 1, 2);
-
-    assertRefusedWith("3 unreachable");
-  }
-
-  @Test
-  void anOldValueThatStaysUndecidedSaysSo() {
-    group.store(single(), twoDaysOld("old"), 0);
-    group.kill(3, 4);
-    group.begin(new Operation.Get(single()));
-
-    assertRefusedWith("whether this old record was deleted");
-  }
-
-  @Test
   void aReplicaThatFailsDuringAMergeIsCounted() {
     group.store(single(), value("new", 1), 0);
     group.kill(3, 4);
@@ -122,7 +76,7 @@ class FailedReadTest {
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aJoinerThatHasNotCopiedYetCountsAsEmpty(boolean isMap) {
-    ReplicaGroup moving = new ReplicaGroup(4);
+    ReplicaGroup moving = new ReplicaGroup();
     RecordKey key = isMap ? field("a") : single();
     moving.store(key, value("1", 1), 0, 1);
     moving.kill(2);
@@ -137,47 +91,15 @@ class FailedReadTest {
     moving.settle();
 
     assertDoesNotThrow(() -> moving.answer());
-    assertEquals(Optional.of(value("1", 1)), moving.replica(3).read(key));
+    assertEquals(Optional.of(value("1", 1)), moving.stored(3, key));
   }
 
   @Test
-  void aMapThatNeverEndsIsGivenUpAfter500Parts() {
-    var endless = new ReplicaMetadata.OfDigest(0, 7, Optional.of(Bytes.utf8("a")), true);
-    IntStream.range(0, 5)
-        .forEach(replica ->
-            group.distort(
-                replica,
-                _ ->
-                    new StorageResponse.Succeeded(
-                        new Answer.Page(new MapPage(List.of(), false)), Optional.of(endless))));
-    group.kill(0);
-    group.beginWithThree(SCAN);
-
-    assertRefusedWith("too many fields");
-    assertEquals(5 + 499 * 3, group.sent().size(), "later parts come from the three that agreed");
-  }
-
-  @Test
-  void aMergeThatLosesOneOfOurThreeReplicasLetsThoseOfTheReferenceVote() {
-    group.makePlain(3, 4);
-    group.store(field("a"), value("1", 1), 0, 3, 4);
+  void aCountGivesUpOnThreeAnswersThatDoNotFit() {
+    IntStream.range(0, 3)
+        .forEach(replica -> group.distort(replica, _ -> StorageResponse.of(Answer.Done.INSTANCE)));
     group.begin(COUNT);
-    group.deliver(0, 1, 2, 3, 4, 0, 1, 2, 3, 4);
 
-    group.kill(2);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(1), group.answer());
-  }
-
-  @Test
-  void aFieldThatStaysUndecidedIsAskedForTwice() {
-    group.makePlain(0, 1, 2, 3, 4);
-    group.store(field("a"), value("1", 1), 0, 1);
-    group.kill(4);
-    group.begin(SCAN);
-
-    assertRefusedWith("whether a field was deleted");
-    assertEquals(5 + 2 * 5, group.sent().size());
+    assertRefusedWith("3 without answer");
   }
 }

@@ -80,7 +80,7 @@ class FinalExpiryTest {
     fillDisks();
 
     var read = new Operation.ReadKey(Wanted.fields(List.of(LEASE)).selectionOf(ReplicatedMap.KEY));
-    var response = hash.replicas.run(read, context -> Coordination.of(read, context));
+    var response = hash.replicas.run(read, context -> Coordinations.of(read, context));
     hash.replicas.diskLevels.clear();
 
     assertThat(hasLease()).isTrue();
@@ -122,8 +122,8 @@ class FinalExpiryTest {
   private void interruptBeforeCommit(KeyDraft draft) {
     hash.replicas.isLost =
         ask ->
-            ask.request() instanceof ReplicaRequest.CommitKey
-                || (ask.request() instanceof ReplicaRequest.AcceptKey accept
+            ask.request() instanceof ReplicaRequest.Commit
+                || (ask.request() instanceof ReplicaRequest.Accept accept
                     && accept.completesQuorum());
     assertThat(hash.store(draft)).isFalse();
     hash.replicas.isLost = _ -> false;

@@ -132,7 +132,7 @@ class FullDiskCoordinationTest {
   void aValueWhoseAcceptanceFillsTheDisksIsStillCommitted() {
     replicas.isLost =
         ask -> {
-          if (ask.request() instanceof ReplicaRequest.Repair) {
+          if (ask.request() instanceof ReplicaRequest.Commit) {
             fill(5, Level.DELETES_AND_TTLS);
           }
           return false;
@@ -145,7 +145,7 @@ class FullDiskCoordinationTest {
   void aChosenValueThatCannotBeCommittedIsNotReportedAsRefused() {
     replicas.isLost =
         ask -> {
-          if (ask.request() instanceof ReplicaRequest.Repair) {
+          if (ask.request() instanceof ReplicaRequest.Commit) {
             fill(5, Level.NO_WRITES);
           }
           return false;

@@ -373,8 +373,8 @@ class HeaderTtlTest {
     hash.update(map -> map.addMember(Bytes.utf8("a"), byDefault));
     hash.fill(size, byDefault);
     before(
-        ReplicaRequest.CommitKey.class,
-        () -> replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.PrepareKey);
+        ReplicaRequest.Commit.class,
+        () -> replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Prepare);
 
     boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9 * DAY))));
     replicas.stop();
@@ -399,7 +399,7 @@ class HeaderTtlTest {
     hash.fill(size, Expiration.NEVER);
     replicas.now += 1_000;
     before(
-        ReplicaRequest.AcceptKey.class,
+        ReplicaRequest.Accept.class,
         () -> {
           replicas.now += 1;
           var put =
@@ -563,7 +563,7 @@ class HeaderTtlTest {
   @Test
   void aReadMinutesAfterTheExpiryCompletesAnInterruptedRenewal() {
     fillAndExpireIn(1);
-    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.CommitKey;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit;
     boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9_000))));
     replicas.stop();
     replicas.now += 600;
@@ -574,7 +574,7 @@ class HeaderTtlTest {
   @Test
   void aScanMinutesAfterTheExpiryOfAFieldCompletesItsInterruptedRenewal() {
     hash.fill(size, hash.in(1));
-    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.CommitKey;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit;
     boolean _ =
         hash.store(hash.draft(Wanted.NOTHING, map -> map.field("f0").expire(hash.in(9_000))));
     replicas.stop();

@@ -11,8 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
@@ -20,10 +18,6 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replica.ReferenceOrigin;
-import network.wcn.domain.replication.RequestTrailer;
-import network.wcn.domain.replication.reads.PageLimits;
-import network.wcn.domain.replication.reads.StorageReads;
 import org.junit.jupiter.api.Test;
 
 /** Replicas of the reference answer a deleted record like one that they never had. */
@@ -35,8 +29,8 @@ class HiddenDeletionTest {
 
   /** Replicas 0 and 1 are ours and missed a deletion, which the three others have forgotten. */
   private static ReplicaGroup afterAMissedDeletion() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(2, 3, 4);
     group.store(single(), VALUE, 0, 1);
     group.store(field("f"), VALUE, 0, 1);
     return group;
@@ -65,15 +59,15 @@ class HiddenDeletionTest {
       group.settle();
 
       assertEquals(expected, group.answer(), operation.toString());
-      assertEquals(Optional.empty(), group.replica(2).single);
-      assertEquals(Map.of(), group.replica(2).fields);
+      assertEquals(Optional.empty(), group.stored(2, single()));
+      assertEquals(Map.of(), group.records(2));
     });
   }
 
   @Test
   void aMapIsCountedByItsFieldsWhenReplicasHaveMissedDifferentDeletions() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     group.store(field("live"), VALUE, 0, 1, 2, 3, 4);
     group.store(field("a"), VALUE, 0);
     group.store(field("b"), VALUE, 1);
@@ -87,40 +81,13 @@ class HiddenDeletionTest {
   }
 
   @Test
-  void aDatabaseThatWasJustImportedAnswersEveryReadAsTheReferenceDoes() {
-    StorageReads imported =
-        new StorageReads(
-            afterAMissedDeletion().replica(0),
-            PageLimits.DEFAULT,
-            () -> MissingShards.NONE,
-            () -> false,
-            () -> ReferenceOrigin.of(ShardSet.ALL, NOW),
-            () -> Long.MAX_VALUE);
-    List<Operation.Read> reads =
-        List.of(
-            new Operation.Get(single()),
-            new Operation.GetExp(single()),
-            new Operation.HCard(MAP),
-            new Operation.HScan(MAP, 9, Optional.empty()));
-
-    for (Operation.Read read : reads) {
-      for (RequestTrailer.Detail detail : RequestTrailer.Detail.values()) {
-        assertEquals(
-            imported.answer(read, Optional.empty(), NOW),
-            imported.answer(read, Optional.of(new RequestTrailer.Read(detail, NOW)), NOW),
-            read + " with " + detail);
-      }
-    }
-  }
-
-  @Test
   void theValueIsLeftWhereItIsSinceItsWriteMayBeUnderWay() {
     ReplicaGroup group = afterAMissedDeletion();
 
     group.begin(new Operation.Get(single()));
     group.settle();
 
-    assertEquals(Optional.of(VALUE), group.replica(0).single);
+    assertEquals(Optional.of(VALUE), group.stored(0, single()));
   }
 
   @Test
@@ -136,21 +103,21 @@ class HiddenDeletionTest {
 
   @Test
   void aWriteThatTwoOfTheReferenceMissedIsAnsweredAndCopied() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2);
     group.store(single(), VALUE, 2, 3, 4);
 
     group.begin(new Operation.Get(single()));
     group.settle();
 
     assertEquals(FOUND, group.answer());
-    assertEquals(Optional.of(VALUE), group.replica(0).single);
+    assertEquals(Optional.of(VALUE), group.stored(0, single()));
   }
 
   @Test
   void aDeletionIsNotUndoneWhileTheShardMoves() {
-    ReplicaGroup group = new ReplicaGroup(8);
-    group.makePlain(2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(2, 3, 4);
     group.store(single(), VALUE, 0, 1);
 
     group.begin(
@@ -163,8 +130,8 @@ class HiddenDeletionTest {
 
   @Test
   void whatAJoinerStillHasDoesNotOutvoteOldReplicasThatAreDown() {
-    ReplicaGroup group = new ReplicaGroup(6);
-    group.makePlain(2);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(2);
     group.store(single(), VALUE, 0, 1, 5);
     group.kill(3);
     group.kill(4);
@@ -179,8 +146,8 @@ class HiddenDeletionTest {
 
   @Test
   void aDeletionThatOnlyTheNewReplicasMayHaveTakenIsNotOverlooked() {
-    ReplicaGroup group = new ReplicaGroup(7);
-    group.makePlain(0);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0);
     group.store(single(), VALUE, 1, 2, 3, 4);
     group.kill(5);
     group.kill(6);
@@ -195,8 +162,8 @@ class HiddenDeletionTest {
 
   @Test
   void aWriteThatOnlyTheNewReplicasTookCountsAtTheEndOfAMigration() {
-    ReplicaGroup group = new ReplicaGroup(8);
-    group.makePlain(2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(2, 3, 4);
     group.store(single(), VALUE, 0, 6, 7);
 
     group.begin(

@@ -116,7 +116,7 @@ class KeyCoordinationTest {
   @Test
   void aReadCompletesAnUpdateOfWhichAPlainReadHasSpreadOneField() {
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
-    interrupt(setBoth(1, "2"), ReplicaRequest.CommitKey.class, 4);
+    interrupt(setBoth(1, "2"), ReplicaRequest.Commit.class, 4);
     RecordKey spread = KEY.field(A);
     replicas.store(spread, Objects.requireNonNull(replicas.stores.get(4).get(spread)), 0, 1, 2, 3);
 
@@ -128,7 +128,7 @@ class KeyCoordinationTest {
   void aRetryFindsItsOutcomeAfterAnotherClientHasCompletedAndReplacedIt() {
     Operation first = setBoth(1, "1");
     Operation rival = setBoth(2, "2");
-    interrupt(first, ReplicaRequest.CommitKey.class);
+    interrupt(first, ReplicaRequest.Commit.class);
 
     assertEquals(Outcome.CONFLICT, outcomeOf(rival));
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(2, "2")));
@@ -166,7 +166,7 @@ class KeyCoordinationTest {
   void aReadThatFindsAFieldExpiredDecidesAPendingUpdateOfItsTtl() {
     storeExpiringField(List.of(0, 1, 2, 3, 4), List.of());
     Operation extension = update(1, map -> map.field(A).set(B, LATER));
-    interrupt(extension, ReplicaRequest.CommitKey.class);
+    interrupt(extension, ReplicaRequest.Commit.class);
     storeExpiringField(List.of(), List.of(0, 1, 2, 3, 4));
 
     assertEquals("a=b", content());
@@ -183,7 +183,7 @@ class KeyCoordinationTest {
   @Test
   void anUpdateSeesACompareAndSetThatIsChosenButNotCommitted() {
     Operation update = setBoth(1, "update");
-    interrupt(create("cas"), ReplicaRequest.Repair.class);
+    interrupt(create("cas"), ReplicaRequest.Commit.class);
 
     assertEquals(Outcome.CONFLICT, outcomeOf(update));
     assertEquals("a=cas", content());
@@ -191,7 +191,7 @@ class KeyCoordinationTest {
 
   @Test
   void aCompareAndSetSeesAnUpdateThatIsChosenButNotCommitted() {
-    interrupt(setBoth(1, "update"), ReplicaRequest.CommitKey.class);
+    interrupt(setBoth(1, "update"), ReplicaRequest.Commit.class);
 
     assertEquals(Outcome.CONFLICT, outcomeOf(create("cas")));
     assertEquals("a=update b=update", content());
@@ -230,36 +230,6 @@ class KeyCoordinationTest {
     MapDraft map = read(Wanted.fields(List.of(A, B)).and(Wanted.VALUES)).map();
 
     assertEquals(map.field(A).value(), map.field(B).value());
-  }
-
-  private void assertARepairRunsAfterTheAnswerAndReturnsItsPermit(Runnable operation) {
-    replicas.repairPermits = 1;
-    operation.run();
-
-    assertEquals(1, replicas.repairPermits);
-    assertEquals(plain("1"), replicas.stores.get(2).get(KEY.field(A)));
-  }
-
-  @Test
-  void anUpdateThatScansAMapRepairsAReplicaThatLacksAField() {
-    replicas.store(KEY.field(A), plain("1"), 0, 1, 3, 4);
-    Operation counting =
-        update(1, map -> map.field(B).set(Bytes.utf8(map.names().toString()), LATER));
-
-    assertARepairRunsAfterTheAnswerAndReturnsItsPermit(
-        () -> assertEquals(Outcome.APPLIED, outcomeOf(counting)));
-  }
-
-  @Test
-  void aReadUnderABallotRepairsAReplicaThatLacksAField() {
-    replicas.store(KEY.field(A), plain("1"), 0, 1, 3, 4);
-    interrupt(
-        update(1, map -> map.field(B).set(Bytes.utf8("2"), LATER)),
-        ReplicaRequest.CommitKey.class,
-        0,
-        3);
-
-    assertARepairRunsAfterTheAnswerAndReturnsItsPermit(() -> assertEquals("a=1 b=2", content()));
   }
 
   private void storeLargeMap(int... holders) {
@@ -405,10 +375,11 @@ class KeyCoordinationTest {
     RecordVersion time = new RecordVersion(NOW * 1_000_000);
     StoredRecord updated = StoredRecord.value(B, LATER, time);
     Map<RecordKey, StoredRecord> writes = Map.of(single, updated, KEY.field(A), updated);
-    KeyLog log = new KeyLog(writes, time, time, List.of(), RecordVersion.NONE, Optional.empty());
+    KeyLog log =
+        new KeyLog(writes, NOW * 1_000, time, List.of(), RecordVersion.NONE, Optional.empty());
     replicas.isLost =
         ask -> {
-          if (ask.request() instanceof ReplicaRequest.Read(Operation.HScan _, _)) {
+          if (ask.request() instanceof ReplicaRequest.ReadPage) {
             writes.forEach((key, write) -> replicas.store(key, write, 0, 1, 2, 3, 4));
             replicas.store(KeyLog.stateKey(KEY), log.stateAt(time), 0, 1, 2, 3, 4);
           }
@@ -424,7 +395,7 @@ class KeyCoordinationTest {
   @Test
   void aReadFailsWhileFullDisksCannotCompleteAnUpdateThatIsPartlyVisible() {
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
-    interrupt(setBoth(1, "2"), ReplicaRequest.CommitKey.class, 4);
+    interrupt(setBoth(1, "2"), ReplicaRequest.Commit.class, 4);
     RecordKey spread = KEY.field(A);
     replicas.store(spread, Objects.requireNonNull(replicas.stores.get(4).get(spread)), 0, 1);
     fill(DiskBudget.Level.NO_WRITES, 0, 1, 2, 3, 4);
@@ -438,7 +409,7 @@ class KeyCoordinationTest {
   @Test
   void anUpdateThatOnlyAMinorityHasAcceptedDoesNotBlockReadsOfFullDisks() {
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
-    interrupt(setBoth(1, "2"), ReplicaRequest.AcceptKey.class, 0, 1);
+    interrupt(setBoth(1, "2"), ReplicaRequest.Accept.class, 0, 1);
     replicas.store(KEY.field(Bytes.utf8("c")), plain("3"), 0, 2, 4);
     replicas.store(KEY.field(Bytes.utf8("d")), plain("4"), 1, 2, 3);
     fill(DiskBudget.Level.NO_WRITES, 0, 1, 2, 3, 4);

@@ -86,8 +86,8 @@ class LateRenewalTest {
     hash.replicas.isLost =
         ask ->
             switch (ask.request()) {
-              case ReplicaRequest.Repair _, ReplicaRequest.CommitKey _ -> true;
-              case ReplicaRequest.AcceptKey accept -> accept.completesQuorum();
+              case ReplicaRequest.Repair _, ReplicaRequest.Commit _ -> true;
+              case ReplicaRequest.Accept accept -> accept.completesQuorum();
               default -> false;
             };
     renew.run();

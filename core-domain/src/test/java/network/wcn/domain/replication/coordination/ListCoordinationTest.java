@@ -106,7 +106,7 @@ class ListCoordinationTest {
     assertEquals(List.of(), listed());
     replicas.incomplete.add(2);
     assertTrue(replicas.refusalOf(ALL).isNetwork());
-    replicas.ofEarlierRelease.addAll(List.of(2, 3, 4));
+    replicas.useCompatibleMode(2, 3, 4);
     assertEquals(Failures.unsupportedByReplicas("a listing"), replicas.refusalOf(ALL));
   }
 

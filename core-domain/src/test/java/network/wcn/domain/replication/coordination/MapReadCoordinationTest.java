@@ -1,7 +1,6 @@
 package network.wcn.domain.replication.coordination;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
-import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,14 +20,10 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.quorum.MajorityQuorum;
-import network.wcn.domain.replication.quorum.Quorum;
-import network.wcn.domain.replication.reads.PageLimits;
 import org.junit.jupiter.api.Test;
 
 class MapReadCoordinationTest {
@@ -41,7 +36,7 @@ class MapReadCoordinationTest {
   }
 
   private static ReplicaGroup groupWith(int fields) {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     for (int i = 0; i < fields; i++) {
       group.store(field("f" + i), value("v" + i, i + 1), 0, 1, 2, 3, 4);
     }
@@ -65,7 +60,7 @@ class MapReadCoordinationTest {
         group.sent().stream()
             .filter(ask ->
                 ask.message().trailer().orElseThrow()
-                        instanceof RequestTrailer.Read(Detail detail, _, _)
+                        instanceof RequestTrailer.Page(Detail detail, _, _, _)
                     && detail == Detail.FULL)
             .count();
     assertEquals(1, full);
@@ -128,7 +123,7 @@ class MapReadCoordinationTest {
 
   @Test
   void ofTwoValuesOfOneVersionAPageShowsTheAcknowledgedOne() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     group.store(field("f"), value("a", 1), 0, 1);
     group.store(field("f"), value("b", 1), 2, 3, 4);
     group.begin(scan(10, Optional.empty()));
@@ -136,34 +131,7 @@ class MapReadCoordinationTest {
 
     MapEntry entry = ((Answer.Page) group.answer()).page().entries().getFirst();
     assertEquals(Bytes.utf8("b"), entry.record().value());
-    assertEquals(group.replica(2).fields, group.replica(0).fields);
-  }
-
-  @Test
-  void anOldFieldThatAMajorityForgotIsRemovedAndOneThatItHoldsIsCopied() {
-    ReplicaGroup group = groupWith(2);
-    group.store(field("deleted"), twoDaysOld("x"), 0, 1);
-    group.store(field("kept"), twoDaysOld("y"), 2, 3, 4);
-    group.begin(scan(10, Optional.empty()));
-    group.settle();
-
-    assertEquals(List.of("f0", "f1", "kept"), fields(group.answer()));
-    StoredRecord left = group.replica(0).read(field("deleted")).orElseThrow();
-    assertFalse(left.isLive(ReplicaGroup.NOW));
-    assertTrue(group.replica(1).fields.containsKey(Bytes.utf8("kept")));
-  }
-
-  @Test
-  void aLargeMapThatDiffersEverywhereCostsABoundedNumberOfCalls() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    for (int i = 0; i < 5_000; i++) {
-      group.store(field("f" + i), value("v", 1), i % 5, (i + 1) % 5);
-    }
-    group.begin(HCARD);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(2_000), group.answer());
-    assertTrue(group.sent().size() < 1_500, () -> group.sent().size() + " calls");
+    assertEquals(group.records(2), group.records(0));
   }
 
   @Test
@@ -185,18 +153,6 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void aReplicaThatMissedWritesIsHealedBehindACount() {
-    ReplicaGroup group = groupWith(3);
-    group.store(field("new"), value("n", 50), 0, 1, 2, 3);
-    group.store(field("f1"), StoredRecord.tombstone(version(60)), 0, 1, 2, 3);
-    group.begin(HCARD);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(3), group.answer());
-    assertEquals(group.replica(0).fields, group.replica(4).fields);
-  }
-
-  @Test
   void withoutAMajorityOfEqualDigestsEveryFieldIsMergedAndRepaired() {
     ReplicaGroup group = groupWith(2);
     for (int i = 0; i < 5; i++) {
@@ -210,9 +166,7 @@ class MapReadCoordinationTest {
         fields(group.answer()).stream().filter(f -> !f.equals("only3")).toList().subList(0, 5));
     for (String name : fields(group.answer())) {
       long holders =
-          IntStream.range(0, 5)
-              .filter(i -> group.replica(i).fields.containsKey(Bytes.utf8(name)))
-              .count();
+          IntStream.range(0, 5).filter(i -> group.records(i).containsKey(field(name))).count();
       assertTrue(holders >= 3, name + " is on " + holders);
     }
   }
@@ -227,8 +181,8 @@ class MapReadCoordinationTest {
     group.settle();
 
     assertEquals(List.of("f0", "f1", "new", "newer"), fields(group.answer()));
-    assertEquals(group.replica(2).fields, group.replica(3).fields);
-    assertEquals(group.replica(2).fields, group.replica(4).fields);
+    assertEquals(group.records(2), group.records(3));
+    assertEquals(group.records(2), group.records(4));
   }
 
   @Test
@@ -256,53 +210,9 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void aPageFullOfDeadFieldsDoesNotStopAClient() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    for (int i = 0; i < PageLimits.DEFAULT.maxEntries() + 10; i++) {
-      String name = String.format("d%05d", i);
-      group.store(field(name), StoredRecord.tombstone(version(1)), 0, 1, 2, 3, 4);
-    }
-    group.store(field("z-alive"), value("x", 5), 0, 1, 2, 3, 4);
-    group.begin(scan(2, Optional.empty()));
-    group.settle();
-
-    assertEquals(List.of("z-alive"), fields(group.answer()));
-  }
-
-  @Test
-  void aReplicaTooSlowForAReconciliationIsRepairedLater() {
-    ReplicaGroup group = groupWith(2);
-    for (int i = 0; i < 5; i++) {
-      group.store(field("only" + i), value("x" + i, 100 + i), i);
-    }
-    group.begin(scan(100, Optional.empty()));
-    group.settle();
-
-    for (int i = 1; i < 5; i++) {
-      assertEquals(group.replica(0).fields, group.replica(i).fields, "replica " + i);
-    }
-  }
-
-  @Test
-  void aDeleteThatASlowReplicaMissedBehindAPageOfDeadFieldsIsHealed() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    for (int i = 0; i < PageLimits.DEFAULT.maxEntries(); i++) {
-      String name = String.format("d%05d", i);
-      group.store(field(name), StoredRecord.tombstone(version(1)), 0, 1, 2, 3, 4);
-    }
-    group.store(field("e"), value("deleted since", 2), 0, 1, 2, 3, 4);
-    group.store(field("e"), StoredRecord.tombstone(version(3)), 0, 1, 2, 3);
-    group.begin(scan(2, Optional.empty()));
-    group.settle();
-
-    assertEquals(List.of(), fields(group.answer()));
-    assertEquals(group.replica(0).fields, group.replica(4).fields);
-  }
-
-  @Test
   void replicasOfTheReferenceDecideByEqualAnswers() {
     ReplicaGroup group = groupWith(4);
-    group.makePlain(0, 1, 2, 3, 4);
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     group.store(field("extra"), value("e", 90), 0, 1);
     group.begin(scan(10, Optional.empty()));
     group.settle();
@@ -312,8 +222,8 @@ class MapReadCoordinationTest {
 
   @Test
   void withoutEqualCountsOfTheReferenceTheThirdSmallestIsTaken() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     int[] counts = {5, 1, 9, 7, 3};
     for (int i = 0; i < 5; i++) {
       for (int f = 0; f < counts[i]; f++) {
@@ -328,8 +238,8 @@ class MapReadCoordinationTest {
 
   @Test
   void threeReplicasOfTheReferenceThatEachMissedAnotherDeletionAreOutvoted() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     group.store(field("kept"), value("v", 1), 0, 1, 2, 3, 4);
     for (int replica : List.of(0, 2, 4)) {
       group.store(field("deleted" + replica), value("v", 1), replica);
@@ -342,8 +252,8 @@ class MapReadCoordinationTest {
 
   @Test
   void aFieldThatAMissedDeletionPushedOffAPageOfTheReferenceIsNotSkipped() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     group.store(field("a"), value("v", 1), 0, 1, 2, 3, 4);
     group.store(field("b"), value("deleted", 1), 0);
     group.store(field("c"), value("v", 1), 0, 1, 2);
@@ -363,8 +273,6 @@ class MapReadCoordinationTest {
 
     assertTrue(group.refusal().isNetwork());
   }
-
-  private static final Quorum FIVE = new MajorityQuorum(List.of(0, 1, 2, 3, 4));
 
   private static StorageResponse distorted(
       StorageResponse response,
@@ -396,7 +304,7 @@ class MapReadCoordinationTest {
 
   @Test
   void aPageThatIsReadWhileAShardMovesIsNotLostWithItsOldReplicas() {
-    ReplicaGroup both = new ReplicaGroup(9);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(field("a"), value("v", 1), 0, 1, 2, 3, 4);
     both.begin(
         scan(3, Optional.empty()),
@@ -404,26 +312,7 @@ class MapReadCoordinationTest {
     both.settle();
 
     assertEquals(List.of("a"), fields(both.answer()));
-    assertEquals(Optional.of(value("v", 1)), both.replica(5).read(field("a")));
-  }
-
-  @Test
-  void replicasThatNeverSendTheirPageAreNotAskedForEver() {
-    ReplicaGroup group = groupWith(4);
-    for (int i = 0; i < 5; i++) {
-      group.distort(
-          i,
-          response ->
-              distorted(
-                  response,
-                  page -> new MapPage(List.of(), page.hasNext()),
-                  _ -> new ReplicaMetadata.OfDigest(4, 7, Optional.empty())));
-    }
-    group.begin(scan(10, Optional.empty()));
-    group.settle();
-
-    assertTrue(group.refusal().isNetwork());
-    assertTrue(group.sent().size() < 40, "asked " + group.sent().size() + " times");
+    assertEquals(Optional.of(value("v", 1)), both.stored(5, field("a")));
   }
 
   @Test
@@ -434,13 +323,7 @@ class MapReadCoordinationTest {
       group.distort(
           i,
           response ->
-              distorted(
-                  response,
-                  _ -> new MapPage(List.of(), true),
-                  metadata ->
-                      metadata instanceof ReplicaMetadata.OfPage
-                          ? new ReplicaMetadata.OfPage(List.of())
-                          : metadata));
+              distorted(response, _ -> new MapPage(List.of(), true), UnaryOperator.identity()));
     }
     group.begin(HCARD);
     group.settle();
@@ -452,7 +335,7 @@ class MapReadCoordinationTest {
   @Test
   void twoReplicasOfTheReferenceDoNotWeakenAReadOfTheOthers() {
     ReplicaGroup group = groupWith(4);
-    group.makePlain(0, 1);
+    group.replicas.useCompatibleMode(0, 1);
     // Acknowledged by three, one of which has only one version to show.
     group.store(field("f2"), value("new", 90), 1, 2, 3);
     group.begin(scan(10, Optional.empty()));
@@ -465,8 +348,8 @@ class MapReadCoordinationTest {
 
   @Test
   void aPageOfTheReferenceKeepsTheOrderOfFields() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     for (String name : List.of("b", "aa", "ccc")) {
       group.store(field(name), value("v", 1), 0, 1, 2);
     }
@@ -480,8 +363,8 @@ class MapReadCoordinationTest {
 
   @Test
   void manyPagesOfTheReferenceWithNothingInCommonAreNoAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2, 3, 4);
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     for (int i = 0; i < 5; i++) {
       for (int f = 100; f < 500; f++) {
         group.store(field(f + "-" + i), value("v", 1), i);
@@ -495,7 +378,7 @@ class MapReadCoordinationTest {
 
   @Test
   void aReconciledPageFitsIntoOneFrame() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     Bytes large = Bytes.wrap(new byte[1 << 20]);
     for (int i = 0; i < 12; i++) {
       StoredRecord record =
@@ -508,83 +391,5 @@ class MapReadCoordinationTest {
     MapPage page = ((Answer.Page) group.answer()).page();
     assertEquals(3, page.entries().size(), "what a replica puts on a page of 4 MiB");
     assertTrue(page.hasNext());
-  }
-
-  @Test
-  void repairsOfManyDeletedFieldsComeInRounds() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    for (int i = 0; i < 400; i++) {
-      group.store(field(String.format("d%04d", i)), StoredRecord.tombstone(version(i)), 0, 1, 2);
-    }
-    group.begin(HCARD, FIVE);
-    int most = 0;
-    while (!group.waiting().isEmpty() || group.wake()) {
-      most = Math.max(most, group.waiting().size());
-      group.deliver(4, 3, 2, 1, 0);
-    }
-
-    assertEquals(group.replica(0).fields, group.replica(4).fields);
-    assertTrue(most < 300, most + " calls at once");
-  }
-
-  @Test
-  void aFullDiskDoesNotStopTheRepairOfAnotherReplicaBehindAnAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    for (int i = 0; i < 400; i++) {
-      group.store(field("f" + i), value("v", i), 0, 1, 2);
-    }
-    group.fillDisk(3);
-    group.begin(HCARD, FIVE);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(400), group.answer());
-    assertEquals(group.replica(0).fields, group.replica(4).fields);
-  }
-
-  @Test
-  void aSpentBudgetLeavesLaggardsToTheNextReader() {
-    ReplicaGroup group = groupWith(3);
-    group.store(field("new"), value("n", 50), 0, 1, 2, 3);
-    RepairBudget spent =
-        new RepairBudget() {
-          @Override
-          public boolean tryBegin() {
-            return false;
-          }
-
-          @Override
-          public void end() {
-            throw new AssertionError("nothing was granted");
-          }
-        };
-    group.begin(HCARD, FIVE, spent);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(4), group.answer());
-    assertEquals(3, group.replica(4).fields.size());
-  }
-
-  @Test
-  void whatTheBudgetGrantsIsGivenBackOnce() {
-    int[] places = {1};
-    RepairBudget one =
-        new RepairBudget() {
-          @Override
-          public boolean tryBegin() {
-            return places[0]-- > 0;
-          }
-
-          @Override
-          public void end() {
-            places[0]++;
-          }
-        };
-    ReplicaGroup group = groupWith(3);
-    group.store(field("new"), value("n", 50), 0, 1, 2, 3);
-    group.begin(HCARD, FIVE, one);
-    group.settle();
-
-    assertEquals(1, places[0]);
-    assertEquals(group.replica(0).fields, group.replica(4).fields);
   }
 }

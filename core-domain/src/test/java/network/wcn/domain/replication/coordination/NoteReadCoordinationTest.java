@@ -11,6 +11,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
@@ -42,14 +43,15 @@ class NoteReadCoordinationTest {
     CoordinationContext context =
         new CoordinationContext(
             0,
-            hash.replicas.now,
+            hash.replicas.now * 1_000,
             new MajorityQuorum(ofNote),
             ReadPlan.ofAll(ofNote),
-            hash.replicas);
+            /* isOverloaded= */ false,
+            NetworkReleases.NONE);
 
     assertThat(
             hash.replicas.run(
-                READ_NOTE, _ -> Coordination.of(READ_NOTE, context, hash.replicas.view)))
+                READ_NOTE, _ -> Coordinations.of(READ_NOTE, context, hash.replicas.view)))
         .isEqualTo(StorageResponse.of(Refusal.Kind.NODE_IS_BEHIND.refusal()));
   }
 }

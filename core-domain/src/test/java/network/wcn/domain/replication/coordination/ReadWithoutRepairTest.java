@@ -25,7 +25,7 @@ class ReadWithoutRepairTest {
   private static final MapKey MAP = new MapKey(ReplicaGroup.NAMESPACE, ReplicaGroup.KEY);
   private static final StoredRecord ACKNOWLEDGED = value("acknowledged", 2);
 
-  private final ReplicaGroup group = new ReplicaGroup(3);
+  private final ReplicaGroup group = new ReplicaGroup();
 
   @BeforeEach
   void fillAllDisks() {

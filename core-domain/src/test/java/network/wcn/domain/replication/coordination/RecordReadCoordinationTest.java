@@ -1,6 +1,7 @@
 package network.wcn.domain.replication.coordination;
 
-import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,14 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
-import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -32,11 +30,7 @@ class RecordReadCoordinationTest {
   private static final RecordKey KEY = ReplicaGroup.single();
   private static final Answer ABSENT = new Answer.Found(Optional.empty());
 
-  private final ReplicaGroup group = new ReplicaGroup(5);
-
-  private static Answer found(StoredRecord record) {
-    return new Answer.Found(LiveRecord.of(record, ReplicaGroup.NOW));
-  }
+  private final ReplicaGroup group = new ReplicaGroup();
 
   /** Returns whom the value was asked of so far. */
   private List<Integer> askedForValue() {
@@ -72,7 +66,7 @@ class RecordReadCoordinationTest {
   @Test
   void whatIsReadWhileAShardMovesIsNotLostWithItsOldReplicas() {
     StoredRecord neverAcknowledged = value("v", 1);
-    ReplicaGroup both = new ReplicaGroup(9);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, neverAcknowledged, 0, 1, 2, 3, 4);
     both.begin(GET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 5, 6, 7, 8)));
     both.deliver(0, 1, 2, 3, 4);
@@ -80,13 +74,13 @@ class RecordReadCoordinationTest {
     both.settle();
 
     assertEquals(found(neverAcknowledged), both.answer());
-    assertEquals(Optional.of(neverAcknowledged), both.replica(6).single);
+    assertEquals(Optional.of(neverAcknowledged), both.stored(6, single()));
   }
 
   @Test
   void aShardThatMovesToOneNewReplicaIsReadAsFastAsEver() {
     StoredRecord record = value("v", 1);
-    ReplicaGroup both = new ReplicaGroup(6);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, record, 0, 1, 2, 3, 4);
     both.begin(GET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 3, 5)));
     both.deliver(4, 0, 1);
@@ -100,7 +94,7 @@ class RecordReadCoordinationTest {
   @Test
   void threeReplicasThatStayAreEnoughWhileAShardMoves() {
     StoredRecord record = value("v", 1);
-    ReplicaGroup both = new ReplicaGroup(6);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, record, 0, 1, 2, 3, 4);
     both.beginWithThree(GET, ReplicaGroup.joint(List.of(4, 0, 1, 2, 3), List.of(0, 1, 2, 3, 5)));
     both.deliver(0, 1, 2);
@@ -112,7 +106,7 @@ class RecordReadCoordinationTest {
   @Test
   void whoHasNotHeardOfTheEndOfAMigrationStillReadsWhatWasWrittenAfterIt() {
     StoredRecord written = value("new", 2);
-    ReplicaGroup both = new ReplicaGroup(6);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, value("old", 1), 0, 1, 2, 3, 4, 5);
     both.store(KEY, written, 0, 1, 5);
     both.kill(0, 1);
@@ -125,7 +119,7 @@ class RecordReadCoordinationTest {
   /** Only a replica that has not copied the shard yet is known to hold nothing else. */
   @Test
   void aNewReplicaWhoseDatabaseIsAwayDoesNotSayThatNothingIsThere() {
-    ReplicaGroup both = new ReplicaGroup(6);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, value("new", 2), 0, 1, 5);
     both.distort(5, _ -> StorageResponse.of(Refusal.network("the database is not connected")));
     both.begin(GET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 3, 5)));
@@ -141,7 +135,7 @@ class RecordReadCoordinationTest {
   @Test
   void aNewReplicaStandsInForOneThatIsSlow() {
     StoredRecord record = value("v", 1);
-    ReplicaGroup both = new ReplicaGroup(6);
+    ReplicaGroup both = new ReplicaGroup();
     both.store(KEY, record, 0, 1, 2, 3, 4);
     both.begin(GET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 3, 5)));
     both.deliver(4, 0, 1);
@@ -161,55 +155,7 @@ class RecordReadCoordinationTest {
     group.settle();
 
     assertEquals(found(acknowledged), group.answer());
-    assertEquals(Optional.of(acknowledged), group.replica(0).single);
-  }
-
-  @Test
-  void aDeletedValueThatTwoReplicasKeptIsRemovedOnceTheOthersForgotTheDeletion() {
-    group.store(KEY, twoDaysOld("deleted"), 0, 1);
-    group.begin(GET);
-    group.settle();
-
-    assertEquals(ABSENT, group.answer());
-    assertFalse(group.replica(0).single.orElseThrow().header().isRemembered(ReplicaGroup.NOW));
-    assertEquals(Optional.empty(), group.replica(2).single);
-  }
-
-  @Test
-  void anOldValueWhosePayloadAMajorityDroppedStaysAbsentThoughItsExpirationWasMoved() {
-    StoredRecord kept = twoDaysOld("expired long ago, or deleted");
-    group.store(KEY, kept, 0, 1);
-    group.store(
-        KEY, new StoredRecord(Retention.withoutPayload(kept.header()), Bytes.empty()), 2, 3, 4);
-    StoredRecord moved =
-        StoredRecord.bareExpiration(kept.header().expiration(), ReplicaGroup.version(1));
-    group.store(KEY, moved, 0, 1, 2, 3, 4);
-    group.begin(GET);
-    group.settle();
-
-    assertEquals(ABSENT, group.answer());
-  }
-
-  @Test
-  void anOldValueThatAMajorityHoldsIsCopiedToTheOthers() {
-    StoredRecord old = twoDaysOld("kept");
-    group.store(KEY, old, 0, 3, 4);
-    group.begin(GET);
-    group.settle();
-
-    assertEquals(found(old), group.answer());
-    assertEquals(Optional.of(old), group.replica(1).single);
-  }
-
-  @Test
-  void whetherAnOldValueWasDeletedIsNotGuessedFromTooFewReplicas() {
-    group.store(KEY, twoDaysOld("kept or deleted"), 0, 1);
-    group.kill(3, 4);
-    group.begin(GET);
-    group.settle();
-
-    assertTrue(group.refusal().isRetryable());
-    assertEquals(Optional.empty(), group.replica(2).single);
+    assertEquals(Optional.of(acknowledged), group.stored(0, single()));
   }
 
   @Test
@@ -241,20 +187,6 @@ class RecordReadCoordinationTest {
   }
 
   @Test
-  void theWholeRecordIsReadWhenNobodyGivesTheValue() {
-    StoredRecord record = value("v", 1);
-    group.store(KEY, record, 0, 1, 2, 3, 4);
-    group.kill(0);
-    group.begin(GET);
-    group.deliver(0, 2, 1, 3);
-    group.kill(2);
-    group.settle();
-
-    assertEquals(found(record), group.answer());
-    assertEquals(List.of(0, 2, 0, 1, 2, 3, 4), askedForValue());
-  }
-
-  @Test
   void aRecordThatChangesWhileItsValueIsFetchedIsReadAgain() {
     StoredRecord old = value("old", 1);
     StoredRecord fresh = value("fresh", 2);
@@ -266,7 +198,7 @@ class RecordReadCoordinationTest {
     group.settle();
 
     assertEquals(found(fresh), group.answer());
-    assertEquals(Optional.of(fresh), group.replica(1).single);
+    assertEquals(Optional.of(fresh), group.stored(1, single()));
   }
 
   @Tag("read-repair")
@@ -280,7 +212,7 @@ class RecordReadCoordinationTest {
     assertEquals(found(record), group.answer());
     group.settle();
 
-    assertEquals(Optional.of(record), group.replica(4).single);
+    assertEquals(Optional.of(record), group.stored(4, single()));
   }
 
   @Test
@@ -326,12 +258,12 @@ class RecordReadCoordinationTest {
     group.settle();
 
     assertEquals(found(fresh), group.answer());
-    assertEquals(Optional.of(fresh), group.replica(0).single);
+    assertEquals(Optional.of(fresh), group.stored(0, single()));
   }
 
   @Test
   void replicasOfTheReferenceAgreeWithOursByWhatTheyShow() {
-    group.makePlain(1, 2, 3);
+    group.replicas.useCompatibleMode(1, 2, 3);
     StoredRecord record = value("v", 1);
     group.store(KEY, record, 0, 1, 2, 3, 4);
     group.begin(GET);
@@ -344,7 +276,7 @@ class RecordReadCoordinationTest {
 
   @Test
   void aReplicaOfTheReferenceWithAnotherValueDiffers() {
-    group.makePlain(1);
+    group.replicas.useCompatibleMode(1);
     StoredRecord extended =
         value("v", 1)
             .merge(
@@ -362,25 +294,8 @@ class RecordReadCoordinationTest {
   }
 
   @Test
-  void aHeaderWithAValueThatWasNotAskedForCountsAsNoAnswer() {
-    StoredRecord record = value("v", 1);
-    group.store(KEY, record, 0, 1, 2, 3, 4);
-    for (int i = 1; i < 4; i++) {
-      group.distort(
-          i,
-          response ->
-              new StorageResponse.Succeeded(
-                  found(record), ((StorageResponse.Succeeded) response).metadata()));
-    }
-    group.begin(GET);
-    group.settle();
-
-    assertTrue(group.refusal().isNetwork());
-  }
-
-  @Test
   void anExpirationIsAgreedOnWithoutAnyValue() {
-    group.makePlain(1, 3);
+    group.replicas.useCompatibleMode(1, 3);
     group.store(KEY, value("v", 1), 0, 1, 2, 3, 4);
     group.begin(GET_EXP);
     group.settle();

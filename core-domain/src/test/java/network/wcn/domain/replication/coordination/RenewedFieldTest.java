@@ -10,9 +10,6 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +31,6 @@ class RenewedFieldTest {
 
   @BeforeEach
   void fill() {
-    replicas.releases = NetworkReleases.NONE.finalizing(new Release(0, 8, 0));
     hash.fill(3, Expiration.NEVER);
   }
 
@@ -83,7 +79,6 @@ class RenewedFieldTest {
     renewField();
     replicas.now = endSeconds;
     replicas.clocksAheadMillis.put(0, 500);
-    replicas.repairPermits = 1;
 
     read(way);
 
@@ -103,7 +98,6 @@ class RenewedFieldTest {
 
   @Test
   void anUpdateThatOneReplicaHasCommittedTakesEffectAsAWhole() {
-    replicas.releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
     replicas.now += 600;
     KeyDraft move =
         hash.draft(
@@ -112,8 +106,7 @@ class RenewedFieldTest {
               map.field("f0").delete();
               map.field("moved").set(Bytes.utf8("v"), Expiration.NEVER);
             });
-    replicas.isLost =
-        ask -> ask.request() instanceof ReplicaRequest.CommitKey && ask.replica() != 0;
+    replicas.isLost = ask -> ask.request() instanceof ReplicaRequest.Commit && ask.replica() != 0;
     assertThat(hash.store(move)).isFalse();
     renewField();
     replicas.now += 3 * HOUR;

@@ -124,7 +124,7 @@ final class ReplicatedMap {
             result.change(),
             new UpdateId(1, sequence, time),
             new Turn(time, 0));
-    return replicas.run(update, context -> KeyCoordination.updating(update, context))
+    return replicas.run(update, context -> Coordinations.of(update, context))
             instanceof StorageResponse.Succeeded(Answer.Decided decided, _)
         && decided.outcome() == Answer.Decided.Outcome.APPLIED;
   }
@@ -137,7 +137,7 @@ final class ReplicatedMap {
 
   Answer answerOf(Operation operation) {
     return ((StorageResponse.Succeeded)
-            replicas.run(operation, context -> Coordination.of(operation, context)))
+            replicas.run(operation, context -> Coordinations.of(operation, context)))
         .answer();
   }
 
@@ -155,8 +155,7 @@ final class ReplicatedMap {
 
   void purge() {
     var _ =
-        replicas.run(
-            new Operation.Get(field("")), context -> Coordination.ofPurge(KEY, 1, context));
+        replicas.run(new Operation.Get(field("")), context -> Coordinations.ofPurge(KEY, context));
   }
 
   /** Runs GC as an engine does, on each record alone. */

@@ -26,7 +26,7 @@ class SetExpCoordinationTest {
   private static final Expiration LATER = new Expiration(NOW + 5_000);
   private static final StoredRecord EXPIRED = expired(Bytes.utf8("secret"), 1);
 
-  private final ReplicaGroup group = new ReplicaGroup(5);
+  private final ReplicaGroup group = new ReplicaGroup();
 
   static List<RecordKey> keys() {
     return List.of(single(), field("f"));
@@ -39,7 +39,7 @@ class SetExpCoordinationTest {
 
   private void assertAllHold(RecordKey key, Optional<StoredRecord> record) {
     for (int replica = 0; replica < 5; replica++) {
-      assertEquals(record, group.replica(replica).read(key), "replica " + replica);
+      assertEquals(record, group.stored(replica, key), "replica " + replica);
     }
   }
 
@@ -72,7 +72,7 @@ class SetExpCoordinationTest {
   @Test
   void anExpiredRecordDoesNotComeBackOnReplicasOfTheReference() {
     group.store(single(), EXPIRED, 0, 1, 2, 3, 4);
-    group.makePlain(0, 1, 2);
+    group.replicas.useCompatibleMode(0, 1, 2);
 
     setExp(single());
 

@@ -13,18 +13,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import network.wcn.domain.InvariantException;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.replication.quorum.MajorityQuorum;
-import network.wcn.domain.replication.quorum.ReadPlan;
 import org.junit.jupiter.api.Test;
 
 class SlowReplicaTest {
@@ -32,7 +28,7 @@ class SlowReplicaTest {
   private static final Operation.HScan SCAN = new Operation.HScan(MAP, 10, Optional.empty());
   private static final Operation COUNT = new Operation.HCard(MAP);
 
-  private final ReplicaGroup group = new ReplicaGroup(5);
+  private final ReplicaGroup group = new ReplicaGroup();
 
   private List<Integer> awaited() {
     return group.waiting().stream().map(CoordinatorEffect.Ask::replica).toList();
@@ -67,40 +63,14 @@ class SlowReplicaTest {
     assertFalse(group.isAnswered());
 
     group.pass(Duration.ofMillis(25));
-    group.deliver(1);
+    group.deliver(1, 2, 3);
 
     assertEquals(1, assertInstanceOf(Answer.Page.class, group.answer()).page().entries().size());
   }
 
   @Test
-  void threeThatDifferAreComparedTwiceAndThenMergedWithoutTheSilentOnes() {
-    group.store(field("a"), value("1", 1), 0);
-    group.begin(COUNT);
-    assertFalse(group.wake(), "there is nobody left to hedge with");
-
-    for (int attempt = 1; attempt <= 2; attempt++) {
-      group.deliver(0, 1, 2);
-      assertEquals(5 * attempt, group.sent().size());
-      group.pass(Duration.ofMillis(25));
-    }
-    group.deliver(0, 1, 2, 1, 2);
-
-    assertEquals(new Answer.Cardinality(1), group.answer());
-  }
-
-  @Test
   void atTheDeadlineTheClientMayTryAgain() {
-    List<Integer> replicas = List.of(0, 1, 2);
-    Coordination read =
-        Coordination.of(
-            COUNT,
-            new CoordinationContext(
-                1,
-                NOW,
-                new MajorityQuorum(replicas),
-                ReadPlan.ofAll(replicas),
-                ReplicaGroup.UNLIMITED,
-                false));
+    Coordination read = Coordinations.of(COUNT, group.context());
     var _ = read.begin();
 
     assertEquals(
@@ -111,53 +81,17 @@ class SlowReplicaTest {
         read.onDeadline());
     assertThrows(
         InvariantException.class,
-        () -> read.onReply(3, new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN)));
+        () -> read.onReply(5, new ReplicaReply.Failed(ReplicaReply.Reason.BROKEN)));
   }
 
   @Test
   void threeReplicasOfTheReferenceThatAgreeNeedNoFourth() {
-    group.makePlain(0, 1, 2, 3, 4);
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     group.store(field("a"), value("1", 1), 0, 1, 2);
     group.begin(COUNT);
 
-    for (int round = 0; round < 3; round++) {
-      group.deliver(0, 1, 2);
-    }
-
-    assertEquals(new Answer.Cardinality(1), group.answer());
-  }
-
-  @Test
-  void threeReplicasOfTheReferenceDecideThatAMapIsEmpty() {
-    group.makePlain(0, 1, 2, 3, 4);
-    group.begin(COUNT);
-
-    group.deliver(0, 1, 2, 0, 1, 2);
-
-    assertEquals(new Answer.Cardinality(0), group.answer());
-  }
-
-  @Test
-  void aRecordThatOneHasYetToForgetIsNoDifference() {
-    group.store(
-        single(), StoredRecord.tombstone(ReplicaGroup.twoDaysOld("").header().version()), 0);
-    group.beginWithThree(new Operation.Get(single()));
-
     group.deliver(0, 1, 2);
 
-    assertEquals(new Answer.Found(Optional.empty()), group.answer());
-  }
-
-  @Test
-  void aLargeCountOfTheReferenceWaitsForAllIfTheyDiffer() {
-    IntStream.range(0, 5)
-        .forEach(replica ->
-            group.distort(
-                replica, _ -> StorageResponse.of(new Answer.Cardinality(2_004L - replica))));
-    group.begin(COUNT);
-
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(2_002), group.answer());
+    assertEquals(new Answer.Cardinality(1), group.answer());
   }
 }

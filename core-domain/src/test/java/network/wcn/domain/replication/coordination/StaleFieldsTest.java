@@ -39,8 +39,8 @@ class StaleFieldsTest {
     replicas.isLost =
         ask ->
             ask.replica() != 1
-                && (ask.request() instanceof ReplicaRequest.CommitKey
-                    || (ask.request() instanceof ReplicaRequest.AcceptKey accept
+                && (ask.request() instanceof ReplicaRequest.Commit
+                    || (ask.request() instanceof ReplicaRequest.Accept accept
                         && accept.completesQuorum()));
     boolean _ =
         hash.store(
@@ -81,7 +81,7 @@ class StaleFieldsTest {
 
   private Answer.Found repair() {
     Operation.Get read = new Operation.Get(FIELD);
-    StorageResponse response = replicas.run(read, context -> Coordination.ofRepair(read, context));
+    StorageResponse response = replicas.run(read, context -> Coordinations.ofRepair(read, context));
     return (Answer.Found) ((StorageResponse.Succeeded) response).answer();
   }
 }

@@ -39,7 +39,7 @@ final class SteppedRequest {
 
   static SteppedRequest of(ReplicatedMap hash, Operation operation, List<Integer> nearestFirst) {
     return new SteppedRequest(
-        hash.replicas, operation, nearestFirst, context -> Coordination.of(operation, context));
+        hash.replicas, operation, nearestFirst, context -> Coordinations.of(operation, context));
   }
 
   /** Begins an atomic update. That of a later client outbids it. */
@@ -54,10 +54,7 @@ final class SteppedRequest {
             new UpdateId(client, 1, time),
             new Turn(time, 0));
     return new SteppedRequest(
-        hash.replicas,
-        request,
-        nearestFirst,
-        context -> KeyCoordination.updating(request, context));
+        hash.replicas, request, nearestFirst, context -> Coordinations.of(request, context));
   }
 
   /** Delivers the oldest waiting request to each of these replicas in turn. */

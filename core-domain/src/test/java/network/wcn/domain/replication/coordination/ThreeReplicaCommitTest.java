@@ -50,14 +50,14 @@ class ThreeReplicaCommitTest {
   private void promiseToARival(int replica) {
     RecordVersion ballot = new RecordVersion((replicas.now + 1) * 1_000_000);
     replicas.store(
-        KeyLog.stateKey(ReplicatedMap.KEY),
-        StoredRecord.bareExpiration(hash.in(3_600), ballot),
+        KeyLog.promiseKey(ReplicatedMap.KEY),
+        StoredRecord.value(Bytes.empty(), hash.in(3_600), ballot),
         replica);
   }
 
   @Test
   void anUpdateCallsAnotherMachineTwice() {
-    assertThat(requestsOfUpdateTo(1)).containsExactly("PrepareKey", "AcceptKey");
+    assertThat(requestsOfUpdateTo(1)).containsExactly("Prepare", "Accept");
     assertThat(holders()).contains(1, 2);
   }
 
@@ -65,15 +65,14 @@ class ThreeReplicaCommitTest {
   void aSilentReplicaCostsNoRound() {
     replicas.silent.add(2);
 
-    assertThat(requestsOfUpdateTo(1)).containsExactly("PrepareKey", "AcceptKey");
+    assertThat(requestsOfUpdateTo(1)).containsExactly("Prepare", "Accept");
     assertThat(holders()).containsExactly(0, 1);
   }
 
   @Test
   void aReplicaThatHasRejectedTheChosenLogGetsItsCommit() {
     promiseToARival(2);
-    replicas.isLost =
-        ask -> ask.replica() != 2 && ask.request() instanceof ReplicaRequest.CommitKey;
+    replicas.isLost = ask -> ask.replica() != 2 && ask.request() instanceof ReplicaRequest.Commit;
 
     assertThat(hash.store(hset)).isTrue();
     assertThat(holders()).containsExactly(1, 2);
@@ -82,7 +81,7 @@ class ThreeReplicaCommitTest {
   @Test
   void theOthersGoOnIfTheFirstAcceptFails() {
     replicas.isLost =
-        ask -> ask.replica() == 0 && !(ask.request() instanceof ReplicaRequest.PrepareKey);
+        ask -> ask.replica() == 0 && !(ask.request() instanceof ReplicaRequest.Prepare);
 
     assertThat(hash.store(hset)).isTrue();
     assertThat(holders()).containsExactly(1, 2);
@@ -92,10 +91,10 @@ class ThreeReplicaCommitTest {
   void nobodyCommitsIfTheFirstAcceptIsRejected() {
     replicas.isLost =
         ask -> {
-          if (ask.request() instanceof ReplicaRequest.AcceptKey) {
+          if (ask.request() instanceof ReplicaRequest.Accept) {
             promiseToARival(0);
           }
-          return ask.request() instanceof ReplicaRequest.PrepareKey retry
+          return ask.request() instanceof ReplicaRequest.Prepare retry
               && retry.ballot().unixSeconds() > replicas.now;
         };
 
@@ -106,8 +105,7 @@ class ThreeReplicaCommitTest {
   @Test
   void aReplicaThatMayHaveLostItsPromisesDoesNotCompleteAQuorum() {
     replicas.incomplete.add(2);
-    replicas.isLost =
-        ask -> ask.replica() == 1 && ask.request() instanceof ReplicaRequest.AcceptKey;
+    replicas.isLost = ask -> ask.replica() == 1 && ask.request() instanceof ReplicaRequest.Accept;
 
     assertThat(hash.store(hset)).isFalse();
     assertThat(holders()).isEmpty();

@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
@@ -36,10 +35,8 @@ import network.wcn.domain.record.RecordOrder;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.replica.ReferenceOrigin;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.replication.GuardedWrite;
-import network.wcn.domain.replication.RepairBudget;
-import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
@@ -48,49 +45,44 @@ import network.wcn.domain.replication.handler.DiskAdmission;
 import network.wcn.domain.replication.handler.ReplicaHandler;
 import network.wcn.domain.replication.handler.ReplicaStep;
 import network.wcn.domain.replication.listing.KeyScan;
-import network.wcn.domain.replication.paxos.LocalDecision;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
 import network.wcn.domain.replication.quorum.Quorum;
 import network.wcn.domain.replication.quorum.ReadPlan;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 
 /**
- * Six databases in memory that vote and list; the first five hold every shard. Replies come in
- * order, and timers last.
+ * Nine databases in memory; the first five hold every shard. Replies come in order, and before any
+ * timer fires. The network is in native mode unless a test changes that.
  */
-final class VotingReplicas implements RepairBudget {
+final class VotingReplicas {
   static final long NOW = 1_800_000_000;
 
   final Map<Integer, Integer> clocksAheadMillis = new HashMap<>();
   final List<NavigableMap<RecordKey, StoredRecord>> stores =
       Stream.<NavigableMap<RecordKey, StoredRecord>>generate(
               () -> new TreeMap<>(RecordOrder.INSTANCE))
-          .limit(6)
+          .limit(9)
           .toList();
   final Set<Integer> incomplete = new HashSet<>();
-  final Set<Integer> ofEarlierRelease = new HashSet<>();
-  final Set<Integer> switchedToday = new HashSet<>();
+  private final Set<Integer> ofReference = new HashSet<>();
   final Set<Integer> silent = new HashSet<>();
   final Map<Integer, DiskBudget.Level> diskLevels = new HashMap<>();
   final List<Duration> pauses = new ArrayList<>();
   ClusterView view = ViewFixture.view(ViewFixture.sixOperators());
-  NetworkReleases releases = NetworkReleases.NONE;
+  NetworkReleases releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
+  PageLimits limits = PageLimits.DEFAULT;
+  long gcHorizonSeconds;
   Predicate<CoordinatorEffect.Ask> isLost = _ -> false;
   Consumer<RecordKey> beforeRead = _ -> {};
   int calls;
   long now = NOW;
-
-  /**
-   * The free permits for background repairs. While one is taken, a run goes on after its answer.
-   */
-  int repairPermits;
+  long coordinatorAheadMillis;
 
   /** How many of the first hold every shard. Only five follow the view. */
   int replicaCount = 5;
 
-  /** Whether it makes no local decisions, like 0.5.0. */
+  /** Whether an only replica leaves every decision to the coordinator. */
   boolean declines;
 
   void store(RecordKey key, StoredRecord record, int... replicas) {
@@ -98,12 +90,18 @@ final class VotingReplicas implements RepairBudget {
         .forEach(replica -> stores.get(replica).merge(key, record, StoredRecord::merge));
   }
 
+  /** Puts the network into compatible mode, in which these replicas run the reference. */
+  void useCompatibleMode(int... runningTheReference) {
+    releases = NetworkReleases.NONE;
+    IntStream.of(runningTheReference).forEach(ofReference::add);
+  }
+
   void stop(Integer... replicas) {
     isLost = ask -> List.of(replicas).contains(ask.replica());
   }
 
   StorageResponse run(Operation operation) {
-    return run(operation, context -> Coordination.of(operation, context, view));
+    return run(operation, context -> Coordinations.of(operation, context, view));
   }
 
   /** Runs another coordination on the replicas of {@code operation}. */
@@ -111,9 +109,8 @@ final class VotingReplicas implements RepairBudget {
       Operation operation, Function<CoordinationContext, Coordination> coordination) {
     Coordination machine = coordination.apply(contextOf(operation));
     List<CoordinatorEffect> effects = new ArrayList<>(machine.begin());
-    int permitsBefore = repairPermits;
     Optional<StorageResponse> answer = Optional.empty();
-    while (answer.isEmpty() || (repairPermits < permitsBefore && !effects.isEmpty())) {
+    while (answer.isEmpty()) {
       effects.sort(Comparator.comparing(CoordinatorEffect.WakeAfter.class::isInstance));
       switch (effects.removeFirst()) {
         case CoordinatorEffect.Answer(StorageResponse response) -> answer = Optional.of(response);
@@ -141,12 +138,11 @@ final class VotingReplicas implements RepairBudget {
     List<Integer> first = IntStream.range(0, replicaCount).boxed().toList();
     return new CoordinationContext(
         view.schedule().effectiveVersion(nanos),
-        now,
+        now * 1_000 + coordinatorAheadMillis,
         replicaCount < 5 ? new MajorityQuorum(first) : Quorum.of(view, operation, nanos),
         replicaCount == 1
             ? ReadPlan.ofAll(first)
             : new ReadPlan(first, MajorityQuorum.majorityOf(replicaCount), Duration.ofMillis(80)),
-        this,
         /* isOverloaded= */ false,
         releases);
   }
@@ -160,29 +156,20 @@ final class VotingReplicas implements RepairBudget {
     return assertInstanceOf(StorageResponse.Succeeded.class, response, response::toString).answer();
   }
 
-  StorageResponse serve(int replica, StorageRequest request) {
+  StorageResponse serve(int replica, StorageRequest sent) {
     calls++;
     NavigableMap<RecordKey, StoredRecord> store = stores.get(replica);
-    boolean isEarlier = ofEarlierRelease.contains(replica);
-    if (isEarlier && request.isExtension()) {
-      return ReplicaMessages.NOT_UNDERSTOOD;
-    }
+    StorageRequest request = ofReference.contains(replica) ? withoutTrailer(sent) : sent;
     long clockMillis = now * 1_000 + clocksAheadMillis.getOrDefault(replica, 0);
     ReplicaHandler handler =
-        new ReplicaHandler(
-            readsOf(replica),
-            readsOf(replica).missing(),
-            new FieldSummaries(),
-            () -> Long.MAX_VALUE);
+        new ReplicaHandler(readsOf(replica), readsOf(replica).missing(), () -> Long.MAX_VALUE);
     return switch (handler.handle(request, clockMillis)) {
       case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
-          StorageResponse.of(LocalDecision.DECLINED);
+          StorageResponse.of(Refusal.Kind.DECLINED.refusal());
       case ReplicaStep.CommitGuarded(_, var write) ->
           commit(replica, write.decide(handler.reads().records()::read));
       case ReplicaStep.Commit(_, var key, var record) ->
           commit(replica, new GuardedWrite.Result(Map.of(key, record), WriteCoordination.DONE));
-      case ReplicaStep.ReadStore(var read, var reads) when isEarlier ->
-          reads.answer(read.operation(), Optional.empty(), NOW);
       case ReplicaStep.Read read ->
           read.answer(handler.reads().records(), () -> false, clockMillis);
       case ReplicaStep.ScanKeys scan -> scan.answer(KeyScan.Records.of(store));
@@ -192,16 +179,13 @@ final class VotingReplicas implements RepairBudget {
     };
   }
 
-  @Override
-  public boolean tryBegin() {
-    boolean isFree = repairPermits > 0;
-    repairPermits -= isFree ? 1 : 0;
-    return isFree;
-  }
-
-  @Override
-  public void end() {
-    repairPermits++;
+  /** Returns a request as the reference reads it. */
+  private static StorageRequest withoutTrailer(StorageRequest request) {
+    Operation operation = request.operation();
+    return StorageRequest.ofClient(
+        request.isExtension()
+            ? new Operation.GetExp(operation.namespace(), operation.key())
+            : operation);
   }
 
   private StorageResponse commit(int replica, GuardedWrite.Result wanted) {
@@ -215,14 +199,10 @@ final class VotingReplicas implements RepairBudget {
   private StorageReads readsOf(int replica) {
     return new StorageReads(
         new Reader(stores.get(replica), beforeRead),
-        PageLimits.DEFAULT,
+        limits,
         () -> incomplete.contains(replica) ? MissingShards.all(1) : MissingShards.NONE,
         () -> false,
-        () ->
-            switchedToday.contains(replica)
-                ? ReferenceOrigin.of(ShardSet.ALL, NOW)
-                : ReferenceOrigin.NONE,
-        () -> Long.MAX_VALUE);
+        () -> gcHorizonSeconds);
   }
 
   private record Reader(NavigableMap<RecordKey, StoredRecord> store, Consumer<RecordKey> beforeRead)

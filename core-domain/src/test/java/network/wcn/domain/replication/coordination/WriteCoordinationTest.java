@@ -26,7 +26,7 @@ class WriteCoordinationTest {
   @Tag("majority")
   @Test
   void twoLaggingReplicasDoNotBlockAWrite() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     group.begin(SET);
 
     group.deliver(4, 2);
@@ -38,7 +38,7 @@ class WriteCoordinationTest {
 
   @Test
   void withoutAMajorityTheWriteFailsAtOnceAsNetwork() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     group.kill(1, 2, 3);
     group.begin(SET);
 
@@ -51,7 +51,7 @@ class WriteCoordinationTest {
 
   @Test
   void aMajorityOfEqualRefusalsIsTheAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     for (int i = 0; i < 3; i++) {
       group.distort(i, _ -> StorageResponse.of(Refusal.keyspaceVersionMismatch()));
     }
@@ -63,7 +63,7 @@ class WriteCoordinationTest {
 
   @Test
   void whileAShardMovesBothReplicaSetsHaveToAgree() {
-    ReplicaGroup group = new ReplicaGroup(8);
+    ReplicaGroup group = new ReplicaGroup();
     group.begin(SET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(3, 4, 5, 6, 7)));
 
     group.deliver(0, 1, 2, 3);
@@ -75,7 +75,7 @@ class WriteCoordinationTest {
 
   @Test
   void aNewReplicaSetWithoutMajorityFailsTheWrite() {
-    ReplicaGroup group = new ReplicaGroup(8);
+    ReplicaGroup group = new ReplicaGroup();
     group.kill(5, 6, 7);
     group.begin(SET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(3, 4, 5, 6, 7)));
     group.settle();
@@ -86,7 +86,7 @@ class WriteCoordinationTest {
   @Tag("majority")
   @Test
   void everyOperatorIsAskedOnce() {
-    ReplicaGroup group = new ReplicaGroup(8);
+    ReplicaGroup group = new ReplicaGroup();
     group.begin(SET, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(3, 4, 5, 6, 7)));
 
     assertEquals(
@@ -96,7 +96,7 @@ class WriteCoordinationTest {
 
   @Test
   void anAnswerOfAnotherKindAcknowledgesNothing() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     for (int i = 0; i < 3; i++) {
       group.distort(i, _ -> StorageResponse.of(new Answer.Cardinality(1)));
     }
@@ -108,7 +108,7 @@ class WriteCoordinationTest {
 
   @Test
   void aWriteThatAQuorumCallsInvalidIsNotRetriedWhateverTheWords() {
-    ReplicaGroup group = new ReplicaGroup(5);
+    ReplicaGroup group = new ReplicaGroup();
     for (int i = 0; i < 3; i++) {
       Refusal why = Refusal.invalid("too far ahead of second " + i);
       group.distort(i, _ -> StorageResponse.of(why));

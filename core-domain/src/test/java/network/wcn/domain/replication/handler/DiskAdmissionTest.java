@@ -12,23 +12,23 @@ import network.wcn.domain.maintenance.DiskBudget.Level;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.handler.DiskAdmission.Verdict;
-import network.wcn.domain.replication.paxos.Acceptor;
-import network.wcn.domain.replication.paxos.DecisionLog;
-import network.wcn.domain.replication.paxos.DecisionLogFormat;
+import network.wcn.domain.replication.paxos.KeyLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class DiskAdmissionTest {
-  private static final RecordKey KEY =
-      new RecordKey.Field(Namespace.SHARED, Bytes.utf8("map"), Bytes.utf8("field"));
-  private static final RecordKey STATE = Acceptor.stateKey(KEY);
+  private static final MapKey MAP = new MapKey(Namespace.SHARED, Bytes.utf8("map"));
+  private static final RecordKey KEY = MAP.field(Bytes.utf8("field"));
+  private static final RecordKey STATE = KeyLog.stateKey(MAP);
 
   private final Map<RecordKey, StoredRecord> stored = new HashMap<>();
 
@@ -45,10 +45,14 @@ class DiskAdmissionTest {
   }
 
   private static StoredRecord logOf(StoredRecord write, long ballot) {
-    RecordVersion version = new RecordVersion(ballot);
-    DecisionLog log =
-        new DecisionLog(Optional.of(write), List.of(), RecordVersion.NONE, Optional.empty());
-    return StoredRecord.value(DecisionLogFormat.encode(log, version), Expiration.NEVER, version);
+    return new KeyLog(
+            Map.of(KEY, write),
+            0,
+            write.header().version(),
+            List.of(),
+            RecordVersion.NONE,
+            Optional.empty())
+        .stateAt(new RecordVersion(ballot));
   }
 
   private DiskAdmission at(Level level) {
@@ -120,28 +124,30 @@ class DiskAdmissionTest {
 
   @Test
   void aPaxosStepIsJudgedByTheValueInItsLog() {
-    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, ttl(10));
+    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, logOf(tombstone(6), 10));
     stored.put(KEY, value("v", 5));
-    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, STATE, ttl(10));
     assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, STATE, logOf(tombstone(6), 10));
     assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, logOf(value("v", 6), 10));
     assertStoredDownTo(Level.ALL_WRITES, STATE, logOf(value("w", 6), 10));
-    assertStoredDownTo(Level.ALL_WRITES, STATE, value("an unreadable log", 10));
   }
 
   @Test
   void anAcceptedValueMayBeProposedAgainAndCommitted() {
     stored.put(STATE, logOf(value("w", 6), 10));
+    var commit =
+        new GuardedWrite.Result(
+            Map.of(STATE, logOf(value("w", 6), 10), KEY, value("w", 6)), ReplicaMessages.COMMITTED);
 
-    assertStoredDownTo(Level.DELETES_AND_TTLS, STATE, logOf(value("w", 6), 11));
-    assertStoredDownTo(Level.DELETES_AND_TTLS, KEY, value("w", 6));
+    assertStoredDownTo(Level.DELETES_OF_STORED_VALUES, STATE, logOf(value("w", 6), 12));
+    assertEquals(commit, at(Level.DELETES_OF_STORED_VALUES).admit(commit));
   }
 
   @Test
   void aGuardedWriteIsStoredWholeOrNotAtAll() {
     var result =
         new GuardedWrite.Result(
-            Map.of(STATE, ttl(10), KEY, value("v", 5)), StorageResponse.of(Answer.Done.INSTANCE));
+            Map.of(STATE, logOf(value("v", 5), 10), KEY, value("v", 5)),
+            StorageResponse.of(Answer.Done.INSTANCE));
 
     assertEquals(
         new GuardedWrite.Result(Map.of(), StorageResponse.of(Refusal.diskFull())),

@@ -14,25 +14,14 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.replication.RepairBudget;
 import network.wcn.domain.replication.coordination.Coordination;
 import network.wcn.domain.replication.coordination.CoordinationContext;
+import network.wcn.domain.replication.coordination.Coordinations;
 import network.wcn.domain.replication.coordination.CoordinatorEffect;
 import org.junit.jupiter.api.Test;
 
 class NearestReadTest {
   private static final Operation GET = new Operation.Get(Namespace.SHARED, Bytes.utf8("key"));
-
-  private static final RepairBudget UNLIMITED =
-      new RepairBudget() {
-        @Override
-        public boolean tryBegin() {
-          return true;
-        }
-
-        @Override
-        public void end() {}
-      };
 
   private static NearestRead decide(ClusterView view, int slot) {
     return NearestRead.decide(view, new ShardId(0), OptionalInt.of(slot), true, other -> true);
@@ -58,10 +47,16 @@ class NearestReadTest {
     ClusterView view = ViewFixture.reader().read(ViewFixture.sixOperators()).orElseThrow();
     Quorum quorum = Quorum.of(view, GET, 0);
     Coordination read =
-        Coordination.ofNearest(
+        Coordinations.ofNearest(
             GET,
             0,
-            new CoordinationContext(0, 0, quorum, ReadPlan.ofAll(quorum.replicas()), UNLIMITED),
+            new CoordinationContext(
+                0,
+                0,
+                quorum,
+                ReadPlan.ofAll(quorum.replicas()),
+                /* isOverloaded= */ false,
+                view.releases()),
             view);
     CoordinatorEffect.WakeAfter timer =
         assertInstanceOf(CoordinatorEffect.WakeAfter.class, read.begin().getLast());

@@ -3,22 +3,17 @@ package network.wcn.domain.replication.reads;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.LongSupplier;
-import java.util.stream.LongStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
-import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
@@ -35,11 +30,10 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.ReplicaMetadata.OfDigest;
 import network.wcn.domain.replication.ReplicaMetadata.OfPage;
 import network.wcn.domain.replication.ReplicaMetadata.OfRecord;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.RequestTrailer.Scope;
@@ -64,14 +58,13 @@ class StorageReadsTest {
   private static final StoredRecord EXPIRED =
       StoredRecord.value(VALUE, new Expiration(NOW), secondsAgo(9));
   private static final StoredRecord DELETED = StoredRecord.tombstone(secondsAgo(9));
-  private static final StoredRecord FORGOTTEN = StoredRecord.tombstone(secondsAgo(2 * DAY));
+  private static final StoredRecord DELETED_LONG_AGO = StoredRecord.tombstone(secondsAgo(2 * DAY));
 
   private final TreeMap<Bytes, StoredRecord> fields = new TreeMap<>();
   private PageLimits limits = PageLimits.DEFAULT;
   private MissingShards missing = MissingShards.NONE;
   private boolean isOverdue;
-  private ReferenceOrigin origin = ReferenceOrigin.NONE;
-  private LongSupplier forgottenBy = () -> NOW;
+  private long gcHorizonSeconds = NOW;
 
   private class Records implements RecordReader {
     @Override
@@ -111,11 +104,24 @@ class StorageReadsTest {
     return new Operation.HScan(MAP, count, Optional.empty());
   }
 
-  private StorageResponse answer(Operation.Read read, Optional<RequestTrailer.Read> asked) {
+  private StorageReads reads() {
     return new StorageReads(
-            new Records(), limits, () -> missing, () -> false, () -> origin, forgottenBy)
-        .from(new Records(), () -> isOverdue)
-        .answer(read, asked, NOW);
+        new Records(), limits, () -> missing, () -> isOverdue, () -> gcHorizonSeconds);
+  }
+
+  private StorageResponse answer(Operation.Read read, Optional<RequestTrailer.Read> asked) {
+    return reads().answer(read, asked, NOW * 1_000);
+  }
+
+  private OfPage digest(Operation.MapRead read, boolean isCount, boolean listsDead) {
+    var wanted = new RequestTrailer.Page(Detail.DIGEST, isCount, listsDead, OptionalLong.empty());
+    var response =
+        (Succeeded) reads().answer(new ReplicaRequest.ReadPage(read, wanted), NOW * 1_000);
+    return (OfPage) response.metadata().orElseThrow();
+  }
+
+  private OfPage digest(Operation.MapRead read) {
+    return digest(read, read instanceof Operation.HCard, /* listsDead= */ false);
   }
 
   private Succeeded ask(Operation.Read read, Detail detail, Scope scope) {
@@ -139,21 +145,13 @@ class StorageReadsTest {
         + (page.hasNext() ? "+" : "");
   }
 
-  /** Returns the fields of a page's headers, each with its hidden payload. */
-  private static String text(ReplicaMetadata metadata) {
-    return ((OfPage) metadata)
-        .fields().stream()
-            .map(each -> each.field().toUtf8() + each.hiddenPayload().map(Bytes::toUtf8).orElse(""))
-            .collect(joining());
-  }
-
   private static OfRecord ofRecord(StoredRecord record, Optional<Bytes> hidden) {
-    return new OfRecord(Optional.of(record.header()), hidden);
+    return new OfRecord(Optional.of(record.header()), hidden, Optional.empty(), NOW * 1_000);
   }
 
   @Test
   void aPlainReadShowsOnlyWhatIsLive() {
-    store(LIVE, EXPIRED, DELETED, FORGOTTEN, LIVE);
+    store(LIVE, EXPIRED, DELETED, DELETED_LONG_AGO, LIVE);
     assertEquals(new Answer.Found(LiveRecord.of(LIVE, NOW)), plain(GET));
     assertEquals(new Answer.Expires(Optional.of(new Expiration(NOW + 60))), plain(GET_EXP));
     assertEquals(new Answer.Cardinality(2), plain(COUNT));
@@ -169,7 +167,8 @@ class StorageReadsTest {
     store(EXPIRED);
 
     var response =
-        (Succeeded) answer(COUNT, Optional.of(new RequestTrailer.Read(Detail.FULL, NOW - 1)));
+        (Succeeded)
+            answer(COUNT, Optional.of(new RequestTrailer.Read(Detail.FULL, NOW - 1, Scope.ALL)));
 
     assertEquals(new Answer.Cardinality(1), response.answer());
   }
@@ -181,8 +180,6 @@ class StorageReadsTest {
     assertEquals(ofRecord(EXPIRED, Optional.of(VALUE)), metadata(GET, Detail.FULL, Scope.ALL));
     assertEquals(ofRecord(EXPIRED, Optional.empty()), metadata(GET, Detail.FULL, Scope.LIVE));
     assertEquals(ofRecord(EXPIRED, Optional.empty()), metadata(GET_EXP, Detail.FULL, Scope.ALL));
-    assertEquals("a1234bc", text(metadata(scan(9), Detail.FULL, Scope.ALL)));
-    assertEquals("abc", text(metadata(scan(9), Detail.FULL, Scope.LIVE)));
     for (StoredRecord other : List.of(LIVE, DELETED)) {
       store(other);
       assertEquals(ofRecord(other, Optional.empty()), metadata(GET, Detail.FULL, Scope.ALL));
@@ -197,8 +194,6 @@ class StorageReadsTest {
             new Answer.Found(Optional.empty()),
             Optional.of(ofRecord(LIVE, Optional.of(ReplicaMetadata.hash(VALUE))))),
         ask(GET, Detail.HEADERS, Scope.ALL));
-    assertEquals("", text(ask(scan(9), Detail.HEADERS, Scope.ALL).answer()));
-    assertEquals("ab", text(metadata(scan(9), Detail.HEADERS, Scope.ALL)));
 
     store(EXPIRED);
     assertEquals(ofRecord(EXPIRED, Optional.empty()), metadata(GET, Detail.HEADERS, Scope.ALL));
@@ -209,7 +204,6 @@ class StorageReadsTest {
     store(LIVE, LIVE, DELETED, LIVE, LIVE);
     assertEquals("a+", text(plain(scan(0))));
     assertEquals("abde", text(plain(scan(-1))));
-    assertEquals("abc", text(metadata(scan(2), Detail.FULL, Scope.ALL)));
 
     limits = new PageLimits(100, 10);
     assertEquals("ab+", text(plain(scan(9))));
@@ -218,60 +212,67 @@ class StorageReadsTest {
   }
 
   @Test
-  void expiredValuesFillAPageOnlyIfTheyAreSent() {
-    store(EXPIRED, EXPIRED, LIVE);
-    limits = new PageLimits(100, 7);
-
-    assertEquals("+", text(ask(scan(9), Detail.FULL, Scope.ALL).answer()));
-    assertEquals("c", text(ask(scan(9), Detail.FULL, Scope.LIVE).answer()));
-  }
-
-  @Test
-  void aPageSaysIfItEndsAtADeadField() {
-    store(DELETED, DELETED, DELETED, LIVE);
+  void aPageEndsEarlyOnlyIfItListsManyDeadFields() {
+    store(DELETED, DELETED_LONG_AGO, EXPIRED, DELETED, LIVE);
     limits = new PageLimits(2, 100);
 
-    assertEquals("ab", text(metadata(scan(9), Detail.FULL, Scope.LIVE)));
-    assertTrue(((OfPage) metadata(scan(9), Detail.FULL, Scope.LIVE)).endsAtDeadField());
-    assertFalse(((OfPage) metadata(scan(9), Detail.FULL, Scope.ALL)).endsAtDeadField());
-    store(LIVE, LIVE, LIVE);
-    assertFalse(((OfPage) metadata(scan(9), Detail.FULL, Scope.LIVE)).endsAtDeadField());
+    OfPage listing = digest(scan(9), /* isCount= */ false, /* listsDead= */ true);
+
+    assertEquals(
+        "ac", listing.listedDead().stream().map(dead -> dead.name().toUtf8()).collect(joining()));
+    assertEquals(Optional.of(Bytes.utf8("c")), listing.until());
+    assertEquals(Optional.empty(), digest(scan(9)).until());
   }
 
   @Test
   void theDigestOfAPageTellsValuesOfOneVersionApartAndSaysHowFarItReaches() {
     store(LIVE, DELETED, LIVE);
-    var digest = (OfDigest) metadata(scan(1), Detail.DIGEST, Scope.ALL);
-    assertEquals(new OfDigest(1, digest.hash(), Optional.of(Bytes.utf8("b"))), digest);
+    OfPage digest = digest(scan(1));
+    assertEquals(Optional.of(Bytes.utf8("a")), digest.until());
 
     store(new StoredRecord(LIVE.header(), Bytes.utf8("4321")));
-    assertNotEquals(digest, metadata(scan(1), Detail.DIGEST, Scope.ALL));
+    assertFalse(digest.agreesWith(digest(scan(1))));
   }
 
   @Test
-  void theDigestOfACountCoversDeletionsUntilTheyAreForgotten() {
+  void aDigestCoversATombstoneUntilAReplicaMayHaveRemovedIt() {
     store(LIVE);
-    ReplicaMetadata alone = metadata(COUNT, Detail.DIGEST, Scope.ALL);
+    OfPage afterGc = digest(COUNT);
+    gcHorizonSeconds = 0;
+    OfPage withoutGc = digest(COUNT);
 
-    store(LIVE, FORGOTTEN);
-    assertEquals(alone, metadata(COUNT, Detail.DIGEST, Scope.ALL));
+    store(LIVE, DELETED_LONG_AGO);
+    assertTrue(digest(COUNT).agreesWith(afterGc));
+    assertFalse(digest(COUNT).agreesWith(withoutGc));
     store(LIVE, DELETED);
-    assertNotEquals(alone, metadata(COUNT, Detail.DIGEST, Scope.ALL));
+    assertFalse(digest(COUNT).agreesWith(afterGc));
+  }
+
+  @Test
+  void aDigestIsTheSameAfterGcHasDroppedAnExpiredPayload() {
+    store(EXPIRED);
+    OfPage before = digest(COUNT);
+
+    store(StoredRecord.of(EXPIRED.header().withoutPayload()));
+
+    assertTrue(digest(COUNT).agreesWith(before));
   }
 
   @Test
   void aLargeMapIsCountedInSegments() {
-    store(LIVE, DELETED, LIVE, LIVE, LIVE);
+    store(LIVE, DELETED, LIVE, LIVE);
     limits = new PageLimits(100, 100, 2);
-    assertEquals(new Answer.Cardinality(4), ask(COUNT, Detail.DIGEST, Scope.ALL).answer());
 
-    var first = (OfDigest) metadata(COUNT, Detail.DIGEST, Scope.COUNT);
-    Succeeded second =
-        ask(new Operation.HScan(MAP, 1, first.coveredUntil()), Detail.DIGEST, Scope.COUNT);
+    OfPage first = digest(COUNT);
+    OfPage second =
+        digest(
+            new Operation.HScan(MAP, 1, first.until()),
+            /* isCount= */ true,
+            /* listsDead= */ false);
 
-    assertEquals(new OfDigest(1, first.hash(), Optional.of(Bytes.utf8("b"))), first);
-    assertEquals("+", text(second.answer()));
-    assertEquals(2, ((OfDigest) second.metadata().orElseThrow()).liveCount());
+    assertEquals(List.of(2L, 1L), List.of(first.liveCount(), second.liveCount()));
+    assertEquals(Optional.empty(), second.until());
+    assertEquals(new Answer.Cardinality(3), plain(COUNT));
   }
 
   @Test
@@ -289,48 +290,6 @@ class StorageReadsTest {
     assertEquals(StorageResponse.of(Refusal.refilling()), answer(GET, Optional.empty()));
     assertEquals(
         new Answer.Cardinality(0), plain(new Operation.HCard(Namespace.OF_NODES, MAP.key())));
-  }
-
-  @Test
-  void aCopyFromTheReferenceAffectsOnlyItsOwnShards() {
-    ShardId own = ShardId.of(GET.key());
-    store(LIVE);
-
-    origin = ReferenceOrigin.of(ShardSet.ALL.filter(shard -> !shard.equals(own)), NOW);
-
-    assertTrue(ask(GET, Detail.FULL, Scope.ALL).metadata().isPresent());
-  }
-
-  @Test
-  void aDatabaseThatMayLackDeletionsTellsVersionsOnlyOfALiveRecordThatHasTwo() {
-    origin = ReferenceOrigin.of(ShardSet.ALL, NOW);
-    store(LIVE);
-    assertEquals(Optional.empty(), ask(GET, Detail.FULL, Scope.ALL).metadata());
-
-    StoredRecord prolonged =
-        LIVE.merge(StoredRecord.bareExpiration(new Expiration(NOW + DAY), secondsAgo(1)));
-    store(prolonged);
-    assertEquals(
-        ofRecord(prolonged, Optional.of(Bytes.empty())), metadata(GET, Detail.FULL, Scope.ALL));
-  }
-
-  @Test
-  void duringAPauseADatabaseShowsWhatItWouldHaveForgottenToThoseWhoAsk() {
-    store(FORGOTTEN, LIVE);
-    forgottenBy = () -> NOW - 2 * DAY;
-
-    var paused = (ReplicaMetadata.Paused) metadata(scan(9), Detail.HEADERS, Scope.RETAINED);
-
-    assertEquals(NOW - 2 * DAY, paused.forgottenByUnixSeconds());
-    assertEquals("ab", text(paused.retained()));
-    assertEquals("b", text(metadata(scan(9), Detail.HEADERS, Scope.ALL)));
-  }
-
-  @Test
-  void aPauseThatEndsDuringAReadIsNotClaimed() {
-    forgottenBy = LongStream.of(NOW - 2 * DAY, NOW).iterator()::nextLong;
-
-    assertInstanceOf(OfPage.class, metadata(scan(9), Detail.HEADERS, Scope.RETAINED));
   }
 
   @ParameterizedTest
@@ -361,7 +320,7 @@ class StorageReadsTest {
     assertEquals(
         StorageResponse.of(new Answer.Expires(Optional.of(ofMap))),
         new StorageReads(racing, limits, () -> missing, () -> false)
-            .answerAt(GET_EXP, Optional.empty(), NOW * 1_000));
+            .answer(GET_EXP, Optional.empty(), NOW * 1_000));
   }
 
   @ParameterizedTest

@@ -104,7 +104,7 @@ public class LocalReadBenchmark {
     StorageResponse response =
         new StorageReads(
                 store.orElseThrow(), PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false)
-            .answerAt(scan, Optional.empty(), System.currentTimeMillis());
+            .answer(scan, Optional.empty(), System.currentTimeMillis());
     Answer.Page answer = (Answer.Page) ((StorageResponse.Succeeded) response).answer();
     return answer.page().entries().get(pageFields - 1);
   }

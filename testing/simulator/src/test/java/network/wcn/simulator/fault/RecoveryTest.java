@@ -38,7 +38,7 @@ public class RecoveryTest {
           .filter(drawn -> !drawn.scenario.isMixed())
           .findFirst()
           .orElseThrow();
-  private final History history = new History(world.scenario);
+  private final History history = new History(world);
   private final Workload workload = new Workload(world, history);
   private final Recovery recovery = new Recovery(world, history, workload, new Faults(world));
   private final RecordVersion version = new RecordVersion(world.clocks.unixNanos() / 1_000);

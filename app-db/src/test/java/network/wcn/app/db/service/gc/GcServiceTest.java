@@ -22,7 +22,6 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -32,9 +31,6 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairHistory;
-import network.wcn.domain.repair.RepairProgress;
-import network.wcn.domain.repair.RepairRequest;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
@@ -83,7 +79,7 @@ class GcServiceTest {
           new GcService(
               directory,
               store,
-              new OriginFile(directory, clock),
+              /* isNative= */ () -> false,
               engineClock,
               new Readiness(),
               clock,
@@ -108,7 +104,8 @@ class GcServiceTest {
         new RepairHistory(
             1,
             false,
-            new TreeMap<>(Map.of(1, new RepairHistory.Peer(1, seconds, seconds, 0, false))),
+            new TreeMap<>(
+                Map.of(1, new RepairHistory.Peer(1, seconds, seconds, seconds, 0, false))),
             seconds,
             1,
             0);
@@ -146,7 +143,7 @@ class GcServiceTest {
           new GcService(
               shop.database,
               shop.store,
-              new OriginFile(shop.database, clock),
+              /* isNative= */ () -> false,
               new EngineGcTime(clock),
               readiness,
               clock,
@@ -173,30 +170,5 @@ class GcServiceTest {
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertThat(GcFile.read(shop.database, shop.store).gcHorizonSeconds()).isEqualTo(START);
     }
-  }
-
-  @Test
-  void theDayAfterACopyFromTheReferenceBeginsWhenANodeRunsRepairs() {
-    WallClock clock = () -> wallSeconds.get() * 1_000_000;
-    var _ = kindAfterRunning("rocksdb", 0, GcServiceTest::write);
-    new OriginFile(directory, clock).add(ReferenceOrigin.of(ShardSet.ALL, START));
-
-    for (int halfDays = 0; halfDays < 3; halfDays++) {
-      var _ = kindAfterRunning("rocksdb", DAY / 2, _ -> {});
-    }
-    assertThat(new OriginFile(directory, clock).recentShardCount()).isPositive();
-
-    RepairRequest.CheckIn connectedNode =
-        new RepairRequest.CheckIn(
-            1, /* isConnected= */ true, 0, Optional.empty(), RepairProgress.NONE);
-    for (int hours = 0; hours < 24; hours += 4) {
-      var _ =
-          kindAfterRunning(
-              "rocksdb",
-              4 * 3_600,
-              _ -> peerIsConfirmedAt(wallSeconds.get()),
-              gc -> gc.checkIn(connectedNode));
-    }
-    assertThat(new OriginFile(directory, clock).recentShardCount()).isZero();
   }
 }

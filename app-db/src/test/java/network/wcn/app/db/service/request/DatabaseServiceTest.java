@@ -64,7 +64,6 @@ import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.domain.replication.handler.ReplicaHandler;
-import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.domain.replication.reads.StorageReads;
 import network.wcn.port.metrics.Metrics;
@@ -123,7 +122,6 @@ class DatabaseServiceTest {
         new ReplicaHandler(
             new StorageReads(store, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false),
             () -> MissingShards.NONE,
-            new FieldSummaries(),
             () -> NOW_SECONDS),
         readers,
         new KeyLister(store, ticker, metrics),
@@ -213,7 +211,7 @@ class DatabaseServiceTest {
             new Condition(VERSION, Optional.empty()),
             1);
 
-    ask(ReplicaMessages.toWire(new ReplicaRequest.Decide(delete, NOW_SECONDS), 0));
+    ask(ReplicaMessages.toWire(new ReplicaRequest.Decide(delete, /* isNative= */ true), 0));
 
     assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), ask(GET));
   }
@@ -224,7 +222,7 @@ class DatabaseServiceTest {
     KeySelection selection = Wanted.VALUES.selectionOf(new MapKey(NAMESPACE, KEY));
     StorageRequest read =
         ReplicaMessages.toWire(
-            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS), 0);
+            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, clockUnixMillis), 0);
     KeyDraft draft = draftOf(selection, ask(read));
     draft.single().set(VALUE, IN_AN_HOUR);
     KeyDraft.Result result = draft.result();
@@ -234,7 +232,8 @@ class DatabaseServiceTest {
     CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
     sync = slowSync;
 
-    var _ = begin(ReplicaMessages.toWire(new ReplicaRequest.DecideKey(update, NOW_SECONDS), 0));
+    var _ =
+        begin(ReplicaMessages.toWire(new ReplicaRequest.Decide(update, /* isNative= */ true), 0));
     RecordedCall reading = begin(read);
     ask(GET);
     slowSync.complete(true);
@@ -245,20 +244,19 @@ class DatabaseServiceTest {
   @Test
   void usageCountsPlainAndAtomicRequests() {
     KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
-    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS);
+    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, clockUnixMillis);
     var prepare =
-        new ReplicaRequest.PrepareKey(
+        new ReplicaRequest.Prepare(
             selection, VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis);
 
     ask(SET);
     ask(GET);
     ask(ReplicaMessages.toWire(read, 0));
     ask(ReplicaMessages.toWire(prepare, 0));
-    ask(ReplicaMessages.toWire(new ReplicaRequest.Prepare(SET.recordKey(), VERSION), 0));
     assertFalse(isAnsweredTooLate(GET));
 
     Usage counted = usage.read().orElseThrow();
-    assertEquals(new Usage(counted.run(), /* reads= */ 2, /* writes= */ 3, 5), counted);
+    assertEquals(new Usage(counted.run(), /* reads= */ 2, /* writes= */ 2, 5), counted);
   }
 
   /** Otherwise its update could renew a key that the read has seen as expired. */
@@ -266,9 +264,9 @@ class DatabaseServiceTest {
   void aPromiseIsNotDatedBeforeAReadThatHasOvertakenIt() {
     KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
     var prepare =
-        new ReplicaRequest.PrepareKey(
+        new ReplicaRequest.Prepare(
             selection, VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis);
-    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, NOW_SECONDS);
+    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, clockUnixMillis);
     CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
     sync = slowSync;
 
@@ -277,8 +275,8 @@ class DatabaseServiceTest {
     var seen = metadataOf(ReplicaMetadata.OfKey.class, ask(ReplicaMessages.toWire(read, 0)));
     slowSync.complete(true);
 
-    var promise = metadataOf(ReplicaMetadata.KeyPromise.class, preparing.response());
-    assertFalse(seen.log().hasOpenBallot());
+    var promise =
+        metadataOf(ReplicaMetadata.Vote.class, preparing.response()).promise().orElseThrow();
     assertEquals(seen.clockUnixMillis(), promise.clockUnixMillis());
   }
 
@@ -290,7 +288,7 @@ class DatabaseServiceTest {
   private static KeyDraft draftOf(KeySelection selection, StorageResponse response) {
     KeyView view = metadataOf(ReplicaMetadata.OfKey.class, response).view();
     return new KeyDraft(
-        new LoadedKey(selection, view.snapshot(NOW_SECONDS).at(NOW_SECONDS * 1_000), true, false),
+        new LoadedKey(selection, view.snapshotAt(NOW_SECONDS * 1_000), true, false),
         ValueCodec.PLAIN,
         TimeToLive.MAX);
   }
@@ -330,7 +328,8 @@ class DatabaseServiceTest {
   @Test
   void metadataComesOnlyWhenAskedFor() {
     ask(SET);
-    RequestTrailer asked = new RequestTrailer.Read(RequestTrailer.Detail.FULL, NOW_SECONDS);
+    RequestTrailer asked =
+        new RequestTrailer.Read(RequestTrailer.Detail.FULL, NOW_SECONDS, RequestTrailer.Scope.ALL);
 
     StorageResponse.Succeeded plain = assertInstanceOf(StorageResponse.Succeeded.class, ask(GET));
     StorageResponse.Succeeded full =
@@ -345,7 +344,8 @@ class DatabaseServiceTest {
   void theCallersSecondDecidesWhatIsAlive() {
     ask(SET);
     RequestTrailer later =
-        new RequestTrailer.Read(RequestTrailer.Detail.FULL, IN_AN_HOUR.unixSeconds());
+        new RequestTrailer.Read(
+            RequestTrailer.Detail.FULL, IN_AN_HOUR.unixSeconds(), RequestTrailer.Scope.ALL);
 
     StorageResponse.Succeeded answer =
         assertInstanceOf(StorageResponse.Succeeded.class, ask(withTrailer(GET, later)));
@@ -471,15 +471,18 @@ class DatabaseServiceTest {
     assertTrue(refusalOf(forever).isInvalid());
     assertEquals(
         StorageResponse.of(Answer.Done.INSTANCE),
-        ask(withTrailer(forever, new RequestTrailer.LongLifetime())));
+        ask(
+            withTrailer(
+                forever,
+                new RequestTrailer.Write(/* allowsLongLifetime= */ true, RecordVersion.NONE))));
   }
 
   @Test
   void aBallotIsPromisedOnceAlsoWithinOneBatch() {
     StorageRequest prepare =
         withTrailer(
-            new Operation.GetExp(NAMESPACE, KEY),
-            new RequestTrailer.Ballot(VERSION, Optional.empty()));
+            new Operation.ReadKey(KeySelection.of(new MapKey(NAMESPACE, KEY))),
+            new RequestTrailer.View(VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis));
     List<RecordedCall> calls =
         Stream.generate(() -> RecordedCall.of(Samples.PEER, prepare, Samples.soon()))
             .limit(2)

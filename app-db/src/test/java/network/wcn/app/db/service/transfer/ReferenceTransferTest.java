@@ -38,12 +38,7 @@ class ReferenceTransferTest extends TransferFixture {
   void startAJoiner(@TempDir Path directory) throws IOException {
     database = new TestDatabase(directory);
     CompletenessTracker completeness =
-        new CompletenessTracker(
-            database.store.missing(),
-            database.store.origin(),
-            () -> {},
-            new Readiness(),
-            Ticker.system());
+        new CompletenessTracker(database.store.missing(), new Readiness(), Ticker.system());
     imports = new DataImport(committer, new SignatureGuard(Metrics.none()), completeness);
     deliver("first", 1, DataTransferCodec::encodeItem);
   }

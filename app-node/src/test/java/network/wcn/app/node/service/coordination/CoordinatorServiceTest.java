@@ -157,7 +157,8 @@ class CoordinatorServiceTest {
         new StorageRequest(
             GET,
             OptionalLong.empty(),
-            Optional.of(new RequestTrailer.Read(RequestTrailer.Detail.FULL, 0)));
+            Optional.of(
+                new RequestTrailer.Read(RequestTrailer.Detail.FULL, 0, RequestTrailer.Scope.ALL)));
 
     StorageResponse.Succeeded answer =
         assertInstanceOf(StorageResponse.Succeeded.class, serve(request).response());

@@ -32,6 +32,7 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -199,7 +200,8 @@ class ReplicaServiceTest {
         List.of(
             new ReplicaRequest.Write(
                 new Operation.Del(GET.recordKey(), TestNetwork.VERSION), false),
-            new ReplicaRequest.Accept(GET.recordKey(), TestNetwork.VERSION, Bytes.utf8("log")))) {
+            new ReplicaRequest.Accept(
+                new MapKey(GET.namespace(), GET.key()), TestNetwork.VERSION, Bytes.utf8("log")))) {
       RecordedCall call =
           RecordedCall.of(NODE, ReplicaMessages.toWire(write, 0), TestNetwork.soon());
       service.serve(call);

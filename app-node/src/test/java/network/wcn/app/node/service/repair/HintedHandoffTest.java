@@ -47,7 +47,7 @@ class HintedHandoffTest {
   private final List<ReplicaReply.Reason> failures = new ArrayList<>();
 
   private static RepairReply statusBeside(boolean isPeerReference) {
-    RepairHistory.Peer peer = new RepairHistory.Peer(1, 1, 1, 0, isPeerReference);
+    RepairHistory.Peer peer = new RepairHistory.Peer(1, 1, 1, 1, 0, isPeerReference);
     RepairHistory history = new RepairHistory(0, false, new TreeMap<>(Map.of(1, peer)), 1, 1, 0);
     return new RepairReply.Status(1, 1, history, RepairProgress.NONE, DatabaseGc.Health.OK, true);
   }

@@ -10,14 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import network.wcn.adapter.rocksdb.RocksRecordStore;
-import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.MissingShardsFile;
@@ -34,14 +30,10 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
-import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
-import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.RpcLink;
-import network.wcn.port.storage.RecordStore;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -158,29 +150,10 @@ class OutageIT extends InProcessNetwork {
     assertFalse(holdsValue(1, DELETED));
   }
 
-  /** Leaves a stopped database as it would be after it has given up operator 1 and run GC. */
-  private void giveUpTheSecond(int slot) {
-    long now = clock.unixSeconds();
-    RepairHistory.Peer givenUp =
-        new RepairHistory.Peer(1, 0, 0, RepairHistory.MAX_MISSED_ROUNDS + 1, false);
-    RepairHistory.Peer inSync = new RepairHistory.Peer(1, now, now, 0, false);
-    RepairHistory history =
-        new RepairHistory(1, false, new TreeMap<>(Map.of(1, givenUp, 2 - slot, inSync)), now, 1, 0);
-    GcFile.save(directoryOf(slot), new GcState(GcClock.at(now), now, now, Optional.of(history)));
-    try (RecordStore store =
-        RocksRecordStore.open(
-            directoryOf(slot), RocksSettings.of(2, 16 << 20, 1 << 20), clock, Metrics.none())) {
-      store.purge();
-      assertEquals(Optional.empty(), store.read(DELETED));
-    }
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aReplicaThatWasGivenUpBringsNothingBack(boolean isAnotherDiskLost) throws Exception {
+  void aReplicaThatWasAwayBringsNothingBack(boolean isAnotherDiskLost) throws Exception {
     writeAndSwitchOff();
-    giveUpTheSecond(0);
-    giveUpTheSecond(2);
     if (isAnotherDiskLost) {
       FileTree.remove(directoryOf(2));
     }
@@ -195,10 +168,8 @@ class OutageIT extends InProcessNetwork {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aFullReplicaThatWasGivenUpDropsWhatWasDeleted(boolean isRestored) throws Exception {
+  void aFullReplicaThatWasAwayDropsWhatWasDeleted(boolean isRestored) throws Exception {
     writeAndSwitchOff();
-    giveUpTheSecond(0);
-    giveUpTheSecond(2);
     if (isRestored) {
       MissingShardsFile.mark(directoryOf(1));
     }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
@@ -151,7 +150,8 @@ class ShardCopierTest {
   private static ShardCopy copy(ShardSet shards, OptionalInt replaced, Integer... sources) {
     ShardTransfer transfer = new ShardTransfer(shards.ranges(), replaced, List.of(1, 2, 3, 4));
     long twoDaysLater = TestNetwork.NOW_SECONDS + 2 * 86_400;
-    return new ShardCopy(new Attempt(1, transfer, List.of(sources)), Map.of(), twoDaysLater);
+    return new ShardCopy(
+        new Attempt(1, transfer, List.of(sources)), /* isNative= */ false, twoDaysLater);
   }
 
   private Optional<ShardReader.Miss> copy(FrameStream source, FrameStream database) {
@@ -424,7 +424,7 @@ class ShardCopierTest {
     ShardCopy copy =
         new ShardCopy(
             new TransferSchedule.Attempt(1, refill, List.of(1), true),
-            Map.of(),
+            /* isNative= */ false,
             TestNetwork.NOW_SECONDS + 2 * 86_400);
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
     QueuedFrames database = sending(STORED);

@@ -1,5 +1,7 @@
 package network.wcn.domain.replication.coordination;
 
+import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -9,18 +11,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
 
-/** Checks reads of one record whose replicas may differ. */
-class MergedRecordReadTest {
+/** Checks reads of one record whose replicas differ, in native mode. */
+class MergingReadTest {
   private static final StoredRecord EXPIRED =
       StoredRecord.value(
           value("v", 1).payload(), new Expiration(ReplicaGroup.NOW - 3_600), version(1));
@@ -35,28 +37,12 @@ class MergedRecordReadTest {
       new Operation.GetExp(new RecordKey.Single(ReplicaGroup.NAMESPACE, ReplicaGroup.KEY));
   private static final RecordKey KEY = ReplicaGroup.single();
 
-  private static Answer found(StoredRecord record) {
-    return new Answer.Found(LiveRecord.of(record, ReplicaGroup.NOW));
-  }
-
   private static final Answer ABSENT = new Answer.Found(Optional.empty());
 
-  @Test
-  void threeEqualAnswersAreEnough() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    StoredRecord record = value("v", 1);
-    group.store(KEY, record, 0, 1, 2, 3, 4);
-    group.begin(GET);
-
-    group.deliver(4, 1, 0);
-
-    assertEquals(found(record), group.answer());
-    assertEquals(5, group.sent().size(), "nothing to repair");
-  }
+  private final ReplicaGroup group = new ReplicaGroup();
 
   @Test
   void theNewestOfTheFirstMajorityWinsAndIsWrittenBackFirst() {
-    ReplicaGroup group = new ReplicaGroup(5);
     StoredRecord old = value("old", 1);
     StoredRecord fresh = value("fresh", 2);
     group.store(KEY, old, 0, 1, 3, 4);
@@ -74,13 +60,12 @@ class MergedRecordReadTest {
     assertEquals(found(fresh), group.answer());
     group.settle();
     for (int i = 0; i < 5; i++) {
-      assertEquals(Optional.of(fresh), group.replica(i).single, "replica " + i);
+      assertEquals(Optional.of(fresh), group.stored(i, single()), "replica " + i);
     }
   }
 
   @Test
   void aDeletedRecordStaysDeletedOnReplicasThatMissedTheDelete() {
-    ReplicaGroup group = new ReplicaGroup(5);
     group.store(KEY, value("old", 1), 0, 1, 2, 3, 4);
     StoredRecord tombstone = StoredRecord.tombstone(version(2));
     group.store(KEY, tombstone, 1, 2, 3);
@@ -88,13 +73,12 @@ class MergedRecordReadTest {
     group.settle();
 
     assertEquals(ABSENT, group.answer());
-    assertFalse(group.replica(0).single.orElseThrow().isLive(ReplicaGroup.NOW));
-    assertFalse(group.replica(4).single.orElseThrow().isLive(ReplicaGroup.NOW));
+    assertFalse(group.stored(0, single()).orElseThrow().isLive(ReplicaGroup.NOW));
+    assertFalse(group.stored(4, single()).orElseThrow().isLive(ReplicaGroup.NOW));
   }
 
   @Test
-  void aRepairKeepsBothRegisters() {
-    ReplicaGroup group = new ReplicaGroup(5);
+  void aRepairKeepsBothVersions() {
     StoredRecord extended =
         value("v", 1)
             .merge(
@@ -104,13 +88,12 @@ class MergedRecordReadTest {
     group.settle();
 
     // A set between the two versions still has to win the payload everywhere.
-    assertEquals(Optional.of(extended), group.replica(4).single);
-    assertEquals(version(1), group.replica(4).single.orElseThrow().header().payloadVersion());
+    assertEquals(Optional.of(extended), group.stored(4, single()));
+    assertEquals(version(1), group.stored(4, single()).orElseThrow().header().payloadVersion());
   }
 
   @Test
   void aReadWithTwoOfFiveReplicasFailsAsNetwork() {
-    ReplicaGroup group = new ReplicaGroup(5);
     group.kill(0, 1, 2);
     group.begin(GET);
     group.settle();
@@ -120,7 +103,6 @@ class MergedRecordReadTest {
 
   @Test
   void aNewerRecordThatComesLateIsSpreadBehindTheAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
     StoredRecord old = value("old", 1);
     StoredRecord fresh = value("fresh", 2);
     group.store(KEY, old, 0, 1, 2, 3, 4);
@@ -131,41 +113,11 @@ class MergedRecordReadTest {
     assertEquals(found(old), group.answer());
     group.settle();
 
-    assertEquals(Optional.of(fresh), group.replica(0).single);
-  }
-
-  @Test
-  void replicasOfTheReferenceAreReadAndRepairedToo() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(0, 1, 2);
-    StoredRecord old = value("old", 1);
-    StoredRecord fresh = value("fresh", 2);
-    group.store(KEY, old, 0, 1, 2, 3, 4);
-    group.store(KEY, fresh, 0, 3);
-    group.begin(GET);
-    group.settle();
-
-    assertEquals(found(fresh), group.answer());
-    for (int i = 0; i < 5; i++) {
-      assertEquals(Optional.of(fresh), group.replica(i).single, "replica " + i);
-    }
-  }
-
-  @Test
-  void anExpirationIsReadFromHeadersWhileReplicasAgree() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.store(KEY, value("v", 1), 0, 1, 2, 3, 4);
-    group.begin(GET_EXP);
-    group.settle();
-
-    assertEquals(
-        new Answer.Expires(Optional.of(new Expiration(ReplicaGroup.NOW + 1_000))), group.answer());
-    assertEquals(5, group.sent().size());
+    assertEquals(Optional.of(fresh), group.stored(0, single()));
   }
 
   @Test
   void anExpirationOnWhichReplicasDifferIsRepaired() {
-    ReplicaGroup group = new ReplicaGroup(5);
     group.store(KEY, value("old", 1), 0, 1, 2, 3, 4);
     StoredRecord fresh =
         StoredRecord.bareExpiration(new Expiration(ReplicaGroup.NOW + 5), version(9));
@@ -175,12 +127,11 @@ class MergedRecordReadTest {
 
     assertEquals(
         new Answer.Expires(Optional.of(new Expiration(ReplicaGroup.NOW + 5))), group.answer());
-    assertEquals(Optional.of(value("old", 1).merge(fresh)), group.replica(4).single, "replica 4");
+    assertEquals(Optional.of(value("old", 1).merge(fresh)), group.stored(4, single()), "replica 4");
   }
 
   @Test
   void aRecordThatExpiredOnOneReplicaAndWasExtendedOnAnotherLives() {
-    ReplicaGroup group = new ReplicaGroup(5);
     StoredRecord expired =
         StoredRecord.value(
             value("v", 1).payload(), new Expiration(ReplicaGroup.NOW - 1), version(1));
@@ -192,7 +143,7 @@ class MergedRecordReadTest {
     group.settle();
 
     assertEquals(found(expired.merge(extension)), group.answer());
-    assertEquals(Optional.of(expired.merge(extension)), group.replica(4).single);
+    assertEquals(Optional.of(expired.merge(extension)), group.stored(4, single()));
   }
 
   private static StorageResponse withMetadata(StorageResponse response, ReplicaMetadata metadata) {
@@ -202,7 +153,6 @@ class MergedRecordReadTest {
 
   @Test
   void metadataThatContradictsTheAnswerCountsAsNoAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
     StoredRecord record = value("v", 1);
     group.store(KEY, record, 0, 1, 2, 3, 4);
     StoredRecord tombstone = StoredRecord.tombstone(version(9));
@@ -212,55 +162,18 @@ class MergedRecordReadTest {
             withMetadata(
                 response,
                 new ReplicaMetadata.OfRecord(Optional.of(tombstone.header()), Optional.empty())));
-    group.distort(
-        1,
-        response -> withMetadata(response, new ReplicaMetadata.OfDigest(1, 2, Optional.empty())));
+    group.kill(1);
     group.begin(GET);
     group.deliver(0, 1, 2, 3);
-    assertFalse(group.isAnswered(), "two of four told something");
+    assertFalse(group.isAnswered(), "only two have answered");
     group.settle();
 
     assertEquals(found(record), group.answer());
-    assertEquals(Optional.of(record), group.replica(4).single);
-  }
-
-  @Test
-  void anExpirationThatContradictsItsMetadataCountsAsNoAnswer() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.store(KEY, value("v", 1), 0, 1, 2, 3, 4);
-    for (int i = 0; i < 3; i++) {
-      group.distort(
-          i,
-          response ->
-              withMetadata(
-                  response, new ReplicaMetadata.OfRecord(Optional.empty(), Optional.empty())));
-    }
-    group.begin(GET_EXP);
-    group.settle();
-
-    assertTrue(group.refusal().isNetwork());
-  }
-
-  @Test
-  void aLateAnswerWithOneVersionDoesNotMakeThePayloadLookNewer() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    group.makePlain(4);
-    StoredRecord extended =
-        value("v", 1)
-            .merge(
-                StoredRecord.bareExpiration(new Expiration(ReplicaGroup.NOW + 9_000), version(5)));
-    group.store(KEY, extended, 0, 1, 2, 3, 4);
-    group.begin(GET);
-    group.deliver(0, 1, 2);
-    group.settle();
-
-    // A set of version 3 that comes now still has to win.
-    assertEquals(version(1), group.replica(0).single.orElseThrow().header().payloadVersion());
+    assertEquals(Optional.of(record), group.stored(4, single()));
   }
 
   @Test
   void anExtensionSurvivesReplicasThatMissedItAndDroppedThePayload() {
-    ReplicaGroup group = new ReplicaGroup(5);
     StoredRecord extended =
         EXPIRED.merge(
             StoredRecord.bareExpiration(new Expiration(ReplicaGroup.NOW + 100), version(2)));
@@ -271,36 +184,16 @@ class MergedRecordReadTest {
     group.settle();
 
     assertEquals(found(extended), group.answer());
-    assertEquals(Optional.of(extended), group.replica(3).single);
-  }
-
-  @Test
-  void anExtensionIsFoundAlthoughNobodyWhoAnswersFirstHoldsItWithTheValue() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    StoredRecord extension =
-        StoredRecord.bareExpiration(new Expiration(ReplicaGroup.NOW + 100), version(2));
-    group.store(KEY, DROPPED, 0, 1);
-    group.store(KEY, EXPIRED.merge(extension), 2);
-    group.store(KEY, extension, 3, 4);
-    group.begin(GET);
-    group.deliver(0, 1, 3, 0, 1, 3);
-    group.settle();
-
-    assertEquals(found(EXPIRED.merge(extension)), group.answer());
+    assertEquals(Optional.of(extended), group.stored(3, single()));
   }
 
   @Test
   void replicasThatDroppedAnExpiredPayloadNeedNoRepair() {
-    ReplicaGroup group = new ReplicaGroup(5);
-    StoredRecord expired =
-        StoredRecord.value(value("v", 1).payload(), new Expiration(ReplicaGroup.NOW), version(1));
-    group.store(KEY, expired, 0, 1, 2, 3, 4);
-    group.replica(4).single =
-        Optional.of(new StoredRecord(Retention.withoutPayload(expired.header()), Bytes.empty()));
-    group.begin(GET);
-    group.settle();
+    group.store(KEY, EXPIRED, 0, 1, 2);
+    group.store(KEY, DROPPED, 3, 4);
 
-    assertEquals(ABSENT, group.answer());
-    assertEquals(5, group.sent().size());
+    assertEquals(ABSENT, group.run(GET));
+    assertTrue(
+        group.sent().stream().noneMatch(ask -> ask.request() instanceof ReplicaRequest.Repair));
   }
 }
