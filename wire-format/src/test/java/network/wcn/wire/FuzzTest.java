@@ -388,8 +388,9 @@ class FuzzTest {
         "TimeCodec.decodeIsNative",
         again(
             TimeCodec::decodeIsNative,
-            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has)),
-        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true)));
+            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has, false)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, false)));
+    add("TimeCodec.decodeHasOneReplica", again(TimeCodec::decodeHasOneReplica, has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)), List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
     add(
         "TimeCodec.decode",
         again(TimeCodec::decode, TimeCodec::encode),

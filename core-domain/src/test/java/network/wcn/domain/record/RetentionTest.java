@@ -100,12 +100,6 @@ final class RetentionTest {
     assertEquals(REMOVE, verdictOn(value(-1L, WRITTEN_NOW), NOW));
   }
 
-  @Test
-  void aTombstoneWhoseExpirationWasMovedFarAheadStillBlocks() {
-    StoredRecord far = StoredRecord.bareExpiration(new Expiration(-1L), WRITTEN_NOW);
-    StoredRecord deleted = StoredRecord.tombstone(new RecordVersion(5)).merge(far);
-    assertEquals(KEEP, verdictOn(deleted, NOW));
-  }
 
   @Test
   void aRecordIsKeptHoweverFarAheadItsVersionIs() {

@@ -1,4 +1,5 @@
 package network.wcn.domain.record;
+import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -108,49 +109,76 @@ class StoredRecordTest {
   }
 
   @Test
-  void everyOrderOfEveryMultisetEndsEqual() {
+  void mergingIsCommutativeAssociativeAndIdempotent() {
     SplittableRandom random = new SplittableRandom(20_260_101);
-    for (int multiset = 0; multiset < 5_000; multiset++) {
-      List<StoredRecord> writes = new ArrayList<>();
-      int size = random.nextInt(2, 5);
-      for (int i = 0; i < size; i++) {
-        writes.add(randomWrite(random));
-      }
-      StoredRecord expected = writes.stream().reduce(StoredRecord::merge).orElseThrow();
-      permute(writes, 0, expected);
+    for (int round = 0; round < 20_000; round++) {
+      StoredRecord a = randomWrite(random);
+      StoredRecord b = randomWrite(random);
+      StoredRecord c = randomWrite(random);
+
+      assertTrue(List.of(a, b).contains(a.merge(b)), "one of them wins as a whole");
+      assertEquals(a.merge(b), b.merge(a));
+      assertEquals(a.merge(b).merge(c), a.merge(b.merge(c)));
+      assertEquals(a.merge(b), a.merge(b).merge(a));
     }
   }
 
+  @Test
+  void aLaterValueKeepsItsOwnTtlAlthoughAnEarlierOneWasRenewedAfterIt() {
+    StoredRecord renewed = value("first", NOW + 10, 5).merge(renewalOf(5));
+    StoredRecord later = value("second", NOW + 20, 6);
+
+    assertEquals(later, renewed.merge(later));
+  }
+
+  @Test
+  void aValueWithoutItsPayloadYieldsOnlyToItsRenewalOrALaterWrite() {
+    StoredRecord expired = value("v", NOW - 9, 5);
+    StoredRecord dropped = StoredRecord.of(expired.header().withoutPayload());
+    StoredRecord renewed = expired.merge(renewalOf(5));
+
+    assertEquals(dropped, dropped.merge(value("older", NOW + 10, 4)));
+    assertEquals(renewed, dropped.merge(renewed));
+  }
+
+  @Test
+  void aRenewalNeedsItsValueOrALaterRecord() {
+    StoredRecord read = value("read", NOW, 5);
+    StoredRecord later = value("later", NOW, 6);
+    StoredRecord renewal = renewalOf(5);
+
+    assertEquals(Optional.of(new Expiration(NOW + 99)), renewal.completedBy(() -> Optional.of(read)).map(whole -> whole.header().expiration()));
+    assertEquals(Optional.of(later), renewal.completedBy(() -> Optional.of(later)));
+    assertEquals(Optional.empty(), renewal.completedBy(Optional::empty));
+    assertEquals(Optional.empty(), renewal.completedBy(() -> Optional.of(value("older", NOW, 4))));
+    assertEquals(Optional.empty(), renewal.completedBy(() -> Optional.of(StoredRecord.of(read.header().withoutPayload()))));
+  }
+
+  private static StoredRecord renewalOf(long valueVersion) {
+    return StoredRecord.renewal(new RecordVersion(valueVersion), new Expiration(NOW + 99), new RecordVersion(7));
+  }
+
+  /** Returns a value, a tombstone, or a renewed value whose payload GC may have dropped. */
   private static StoredRecord randomWrite(SplittableRandom random) {
     RecordVersion version = new RecordVersion(random.nextLong(1, 4));
     Expiration expiration = new Expiration(NOW + random.nextInt(3));
     return switch (random.nextInt(3)) {
       case 0 -> StoredRecord.value(Bytes.utf8("v" + random.nextInt(2)), expiration, version);
       case 1 -> StoredRecord.tombstone(version);
-      default -> StoredRecord.bareExpiration(expiration, version);
+      default -> {
+        RecordHeader renewed = new RecordHeader(PayloadKind.VALUE, version, expiration, new RecordVersion(version.micros() + random.nextInt(3)));
+        yield version.micros() > 1 && random.nextBoolean() ? StoredRecord.of(renewed.withoutPayload()) : new StoredRecord(renewed, Bytes.utf8("v"));
+      }
     };
   }
 
-  private static void permute(List<StoredRecord> writes, int from, StoredRecord expected) {
-    if (from == writes.size()) {
-      StoredRecord merged = writes.stream().reduce(StoredRecord::merge).orElseThrow();
-      assertEquals(expected, merged, () -> "order " + writes);
-      assertEquals(expected, merged.merge(writes.getFirst()), "a repetition changes nothing");
-      return;
-    }
-    for (int i = from; i < writes.size(); i++) {
-      Collections.swap(writes, from, i);
-      permute(writes, from + 1, expected);
-      Collections.swap(writes, from, i);
-    }
-  }
 
   @Test
   void headersForeseeWhatAMergeChanges() {
     SplittableRandom random = new SplittableRandom(7);
     for (int pair = 0; pair < 20_000; pair++) {
       StoredRecord stored = randomWrite(random).merge(randomWrite(random));
-      StoredRecord incoming = randomWrite(random);
+      StoredRecord incoming = random.nextBoolean() ? randomWrite(random) : renewalOf(random.nextInt(4));
       boolean foreseen = StoredRecord.leavesUnchanged(stored.header(), incoming.header());
       if (foreseen) {
         assertEquals(stored, stored.merge(incoming));

@@ -1,4 +1,5 @@
 package network.wcn.domain.repair;
+import network.wcn.domain.release.NetworkReleases;
 
 import static network.wcn.domain.repair.ThreeReplicas.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -95,7 +96,7 @@ class CatchUpTest {
             };
     network.write(longKey(0), StoredRecord.tombstone(network.version()));
 
-    network.passDays(2);
+    network.passDays(3);
 
     assertThat(a.records).isEmpty();
   }
@@ -161,6 +162,7 @@ class CatchUpTest {
 
   @Test
   void besideAMajorityThatCannotBeComparedMissedWritesAreUnknown() {
+    network.releases = NetworkReleases.NONE;
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     network.settle();
     assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_REFERENCE_PEERS);
@@ -183,6 +185,7 @@ class CatchUpTest {
 
   @Test
   void aFetchUnderAnEarlierKeyspaceDoesNotCountTowardsAMajority() {
+    network.releases = NetworkReleases.NONE;
     a.replies = _ -> new RepairReply.Unsupported();
     network.settle();
     b.isUp = false;

@@ -59,7 +59,7 @@ class DatabaseGcTest {
   void aShortRestartDoesNotDelayGc() {
     restartAfter(GcClock.TOLERANCE_SECONDS);
 
-    assertThat(run(0)).isEqualTo(GcCutoff.at(wall));
+    assertThat(run(0).expirySeconds()).isEqualTo(wall);
   }
 
   @Test
@@ -68,9 +68,8 @@ class DatabaseGcTest {
     run(6 * HOUR);
     restartAfter(0);
 
-    assertThat(run(6 * HOUR)).isEqualTo(GcCutoff.at(START + 12 * HOUR));
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + 12 * HOUR);
-    assertThat(run(HOUR)).isEqualTo(GcCutoff.at(wall));
+    assertThat(run(6 * HOUR).expirySeconds()).isEqualTo(START + 12 * HOUR);
+assertThat(run(HOUR).expirySeconds()).isEqualTo(wall);
   }
 
   @Test
@@ -94,12 +93,15 @@ class DatabaseGcTest {
   }
 
   @Test
-  void aClockThatIsBehindDoesNotBringPurgedTombstonesBack() {
+  void theGcHorizonFallsOnlyIfAWriteConfirmsAnEarlierClock() {
+    startWith(RepairHistory.EMPTY);
     run(2 * DAY);
 
-    restartAfter(-YEAR);
-
+    var _ = gc.tick(++uptime, START, /* newestWriteSeconds= */ wall, health, isNative);
     assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + 2 * DAY);
+
+    var _ = gc.tick(++uptime, START, /* newestWriteSeconds= */ START, health, isNative);
+    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START);
   }
 
   @ParameterizedTest
@@ -119,7 +121,7 @@ class DatabaseGcTest {
     run(12 * HOUR);
     wall += YEAR;
 
-    assertThat(run(HOUR)).isEqualTo(GcCutoff.at(wall - YEAR));
+    assertThat(run(HOUR).expirySeconds()).isEqualTo(wall - YEAR);
   }
 
   @Test
@@ -158,6 +160,14 @@ class DatabaseGcTest {
 
     assertThat(run(1).tombstoneSeconds()).isZero();
     assertThat(run(1)).isEqualTo(GcCutoff.at(wall));
+  }
+
+  @Test
+  void inNativeModeThereIsNoSuchTimeout() {
+    isNative = true;
+    LongStream.range(0, 2 * HOUR).forEach(_ -> run(1));
+
+    assertThat(run(30 * DAY).tombstoneSeconds()).isZero();
   }
 
   @Test

@@ -38,7 +38,7 @@ class HintQueueTest {
 
   @Test
   void hintsAreKeptOnlyWhereFullRepairCannotReachEveryPeer() {
-    ThreeReplicas network = new ThreeReplicas();
+    ThreeReplicas network = ThreeReplicas.inCompatibleMode();
     network.c.replies = _ -> new RepairReply.Unsupported();
     network.settle();
 

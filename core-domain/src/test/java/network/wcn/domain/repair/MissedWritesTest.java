@@ -179,6 +179,7 @@ class MissedWritesTest {
 
   @Test
   void reportsDoNotWaitForPeersThatCannotBeCompared() {
+    network.releases = NetworkReleases.NONE;
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     c.restart();
     network.passSeconds(40);

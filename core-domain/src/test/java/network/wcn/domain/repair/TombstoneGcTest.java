@@ -37,12 +37,14 @@ class TombstoneGcTest {
   }
 
   @Test
-  void aTombstoneThatAllReplicasHaveIsPurgedAfterADay() {
-    delete();
-    network.settle();
-    assertThat(a.records).containsKey(KEY);
+  void aTombstoneThatAllReplicasHaveIsPurgedAfterOneOrTwoDays() {
+ delete();
+ network.passSeconds(1);
+ network.now += ThreeReplicas.DAY - 60;
+ network.settle();
+ assertThat(a.records).containsKey(KEY);
 
-    network.passDays(1);
+ network.passDays(1);
 
     assertThat(a.records).isEmpty();
   }
@@ -66,7 +68,8 @@ class TombstoneGcTest {
 
     assertThat(c.records.values()).noneMatch(record -> record.isLive(network.now));
     assertThat(c.health).isEqualTo(DatabaseGc.Health.OK);
-    assertThat(a.records).isEmpty();
+ network.passDays(1);
+ assertThat(a.records).isEmpty();
   }
 
   @Test
@@ -112,29 +115,50 @@ class TombstoneGcTest {
     delete();
     network.passDays(9);
 
-    c.restart();
-    network.settle();
+ c.restart();
+ network.passDays(2);
 
     assertThat(network.all).allMatch(member -> member.records.isEmpty());
   }
 
   @Test
-  void aFullReplicaThatLacksAValueStillPurgesTombstonesThatTheOthersHave() {
+  void aFullReplicaThatLacksAValueHoldsUpGcUntilItHasRoom() {
     delete();
     c.health = DatabaseGc.Health.DISK_FULL;
     StoredRecord missed = network.value();
     List.of(a, b).forEach(member -> member.records.put(ThreeReplicas.key(2), missed));
-
     network.passDays(3);
-
-    assertThat(c.records).isEmpty();
-    assertThat(c.gc.status().gcHorizonSeconds()).isGreaterThan(network.now - ThreeReplicas.DAY);
-    assertThat(c.gc.status().pendingPeers()).as("a vote stores nothing").containsExactly(0, 1);
+    assertThat(network.all).allMatch(member -> member.records.containsKey(KEY));
 
     c.health = DatabaseGc.Health.OK;
-    network.settle();
+    network.passDays(1);
 
     assertThat(c.records).containsOnlyKeys(ThreeReplicas.key(2));
+  }
+
+  /** Only b has the tombstone. GC would let the others' values outlive it. */
+  @Test
+  void theGcHorizonDoesNotPassATombstoneThatThisReplicaHasNotFetched() {
+    StoredRecord tombstone = StoredRecord.tombstone(network.version());
+    b.records.put(KEY, tombstone);
+    b.replies = _ -> new RepairReply.Failed("busy");
+
+    network.passDays(9);
+
+    assertThat(b.records).containsEntry(KEY, tombstone);
+    assertThat(third().confirmedSeconds()).isGreaterThan(network.now - ThreeReplicas.DAY);
+    assertThat(third().settledSeconds()).isLessThanOrEqualTo(tombstone.header().version().unixSeconds());
+  }
+
+  @Test
+  void aReplicaThatHasLostDataStartsWithoutEvidence() {
+    network.passDays(2);
+    assertThat(third().settledSeconds()).isPositive();
+
+    a.health = DatabaseGc.Health.INCOMPLETE;
+    network.settle();
+
+    assertThat(third().settledSeconds()).isZero();
   }
 
   private static Neighbours neighbours(long keyspaceVersion, boolean isMigrating) {

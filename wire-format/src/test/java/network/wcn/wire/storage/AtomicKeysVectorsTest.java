@@ -139,9 +139,10 @@ class AtomicKeysVectorsTest {
 
   @Test
   void theTimeSaysThatThereAreAtomicKeysAfterTheMaximumTtl() {
-    Bytes response = TimeCodec.encode(OptionalLong.of(5), TimeToLive.MAX, true);
+    Bytes response = TimeCodec.encode(OptionalLong.of(5), TimeToLive.MAX, true, true);
 
-    assertEquals("0105809a9e010101", response.toHex());
+    assertEquals("0105809a9e01010101", response.toHex());
+ assertTrue(TimeCodec.decodeHasOneReplica(response));
     assertTrue(TimeCodec.decodeIsNative(response));
     assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(response));
     assertFalse(

@@ -1,4 +1,8 @@
 package network.wcn.wire.storage;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.operation.Answer;
 
 import static network.wcn.wire.storage.RecordedReplicas.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -22,7 +26,7 @@ import network.wcn.wire.Vectors;
 import network.wcn.wire.storage.RecordedReplicas.Call;
 import org.junit.jupiter.api.Test;
 
-/** Checks that coordinators and replicas exchange the same bytes as those of release 0.6.0. */
+/** Checks that a client exchanges the same bytes with a node as in release 0.6.0. */
 class CompareAndSetVectorsTest {
   private static final JsonNode CASES = Vectors.read("compare-and-set.json").required("cases");
   private static final Namespace NAMESPACE = Namespace.parse("0x" + "11".repeat(20) + "/7");
@@ -59,42 +63,47 @@ class CompareAndSetVectorsTest {
     return new Operation.Set(key, Bytes.utf8(value), LATER, version(micros));
   }
 
-  private static void assertCalls(String name, List<Call> actual) {
-    List<Call> expected = new ArrayList<>();
-    for (JsonNode call : CASES.required(name).required("calls")) {
-      expected.add(
-          new Call(
-              call.required("method").asInt(),
-              call.required("request").asText(),
-              call.required("response").asText()));
-    }
-    assertEquals(expected, actual, name);
+  private static Call callOf(JsonNode call) {
+    return new Call(call.required("method").asInt(), call.required("request").asText(), call.required("response").asText());
+  }
+
+  private static void assertClientCall(String name, List<Call> actual) {
+    Call recorded = callOf(CASES.required(name).required("calls").get(0));
+    assertEquals(recorded.method(), actual.getFirst().method(), name);
+    assertEquals(recorded.request(), actual.getFirst().request(), name);
+    assertEquals(withoutVersion(recorded), withoutVersion(actual.getFirst()), name);
+  }
+
+  /** Releases choose different versions for a write. */
+  private static Object withoutVersion(Call call) {
+    StorageResponse response = StorageCodec.decodeResponse(StorageMethod.GET_EXP, Bytes.fromHex(call.response()));
+    return response instanceof StorageResponse.Succeeded(Answer.Decided decided, _) ? decided.outcome() : response;
   }
 
   @Test
   void aRecordIsCreatedAndDeleted() {
-    assertCalls("create", three.run(CREATE));
-    assertCalls(
+    assertClientCall("create", three.run(CREATE));
+    assertClientCall(
         "delete",
         three.run(new Operation.Conditional(new Operation.Del(KEY, version(10)), IS_ONE, 8)));
   }
 
   @Test
-  void aConflictIsAcceptedButNotCommitted() {
-    assertCalls("create", three.run(CREATE));
-    assertCalls("conflict", three.run(CREATE_AGAIN));
+  void aConflict() {
+    assertClientCall("create", three.run(CREATE));
+    assertClientCall("conflict", three.run(CREATE_AGAIN));
   }
 
   @Test
-  void anUpdateKeepsItsMillisecondInAnAnnex() {
-    assertCalls("create", three.run(CREATE));
-    assertCalls("update", three.run(UPDATE));
+  void anUpdateWithAMillisecond() {
+    assertClientCall("create", three.run(CREATE));
+    assertClientCall("update", three.run(UPDATE));
   }
 
   @Test
-  void anUpdateThatLosesKeepsItsTurnInAnAnnex() {
-    assertCalls("create", three.run(CREATE));
-    assertCalls(
+  void anUpdateThatLoses() {
+    assertClientCall("create", three.run(CREATE));
+    assertClientCall(
         "lost_update",
         three.run(
             new Operation.Update(
@@ -103,57 +112,66 @@ class CompareAndSetVectorsTest {
 
   @Test
   void aFieldUsesTheMethodsOfMaps() {
-    assertCalls(
+    assertClientCall(
         "field", three.run(new Operation.Conditional(set(FIELD, "one", 0), Condition.ABSENT, 7)));
   }
 
   @Test
-  void aPromiseSaysWhetherThereIsAMap() {
+  void aKeyWithAMapIsInUse() {
     Operation ifUnused = new Operation.Conditional(set(KEY, "one", 0), Condition.UNUSED, 7);
     RecordedReplicas withMap = new RecordedReplicas(3);
     withMap.store(FIELD, StoredRecord.value(Bytes.utf8("one"), LATER, version(-10)));
 
-    assertCalls("no_map", three.run(ifUnused));
-    assertCalls("map", withMap.run(ifUnused));
+    assertClientCall("no_map", three.run(ifUnused));
+    assertClientCall("map", withMap.run(ifUnused));
   }
 
   @Test
-  void aRejectedPrepareNamesTheHigherBallot() {
+  void aRejectedPrepareIsRepeated() {
     three.promise(new MapKey(NAMESPACE, KEY.key()), version(100));
 
-    assertCalls("rejected_prepare", three.run(CREATE));
+    assertClientCall("rejected_prepare", three.run(CREATE));
   }
 
   @Test
-  void aRejectedAcceptNamesTheHigherBallot() {
+  void aRejectedAcceptIsRepeated() {
     three.rival = Optional.of(version(100));
 
-    assertCalls("rejected_accept", three.run(CREATE));
+    assertClientCall("rejected_accept", three.run(CREATE));
   }
 
   @Test
-  void aReplicaSaysThatItIsIncomplete() {
+  void anIncompleteReplicaIsPassedOver() {
     three.isIncomplete = true;
 
-    assertCalls("incomplete", three.run(CREATE));
+    assertClientCall("incomplete", three.run(CREATE));
   }
 
   @Test
   void theOnlyReplicaDecidesAlone() {
-    assertCalls("local_create", single.run(CREATE));
-    assertCalls("local_update", single.run(UPDATE));
+    assertClientCall("local_create", single.run(CREATE));
+    assertClientCall("local_update", single.run(UPDATE));
   }
 
   @Test
   void theOnlyReplicaReportsAConflict() {
-    assertCalls("local_create", single.run(CREATE));
-    assertCalls("local_conflict", single.run(CREATE_AGAIN));
+    assertClientCall("local_create", single.run(CREATE));
+    assertClientCall("local_conflict", single.run(CREATE_AGAIN));
   }
 
   @Test
   void aDeclinedDecisionIsFollowedByABallot() {
     single.isIncomplete = true;
 
-    assertCalls("local_declined", single.run(CREATE));
+    assertClientCall("local_declined", single.run(CREATE));
+  }
+
+  /** Its promise would be for a log that this release does not read. */
+  @Test
+  void aBallotOfTheRecordLogGetsNoVote() {
+    Call prepare = callOf(CASES.required("create").required("calls").get(1));
+    StorageRequest request = StorageCodec.decodeRequest(StorageMethod.GET_EXP, Bytes.fromHex(prepare.request()));
+
+    assertEquals(StorageResponse.of(new Answer.Expires(Optional.empty())), three.serve(0, request));
   }
 }

@@ -137,7 +137,7 @@ final class RecordedReplicas {
     return new ReplicaReply.Answered(StorageCodec.decodeResponse(method, response));
   }
 
-  private StorageResponse serve(int replica, StorageRequest request) {
+  StorageResponse serve(int replica, StorageRequest request) {
     Store store = stores.get(replica);
     MissingShards missing =
         isIncomplete && replica == 0 ? MissingShards.all(1) : MissingShards.NONE;

@@ -40,7 +40,7 @@ class ReleasedStateTest {
               + "a89fa7da0680e0cd9fe5859903f0a204" // round, generation caught up, bytes held
               + "090900" // fetched
               + "070700" // settled
-              + "00"); // checksum
+              + "4c71e820f29679f9"); // checksum
 
   private static GcState state(long horizonSeconds, long fetchedSeconds, long settledSeconds) {
     var peers =

@@ -40,7 +40,7 @@ class RepairCodecTest {
           KEY,
           StoredRecord.value(
               Bytes.utf8("v"), Expiration.ofUnixMillis(8_005), new RecordVersion(8)));
-  private static final String EMPTY_TRAILER_HEX = "f757434e0105" + "0100" + "00" + "0000";
+  private static final String EMPTY_TRAILER_HEX = "f757434e0107" + "0100" + "00" + "0000" + "0100";
   private static final String ROW_HEX = KEY_HEX + "01090800" + "05" + "0176";
   private static final RepairRange RANGE =
       new RepairRange(ShardSet.ALL, Optional.of(KEY), Optional.empty());
@@ -110,33 +110,30 @@ class RepairCodecTest {
   }
 
   @Test
-  void theGcFileOfFormat1IsReadAndWritten() {
-    GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(HISTORY));
+  void theFetchTimesOfThePreviousReleaseAreReadFromItsTrailerAndItsFile() {
+    RepairHistory history = HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 0, 5, false))));
+    Bytes checkIn = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + "f757434e0105" + "0109000000");
+    Bytes file = Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
 
-    assertEquals(state, GcStateCodec.decode(FILE_OF_FORMAT_1));
-    assertEquals(FILE_OF_FORMAT_1, GcStateCodec.encode(state));
+    assertEquals(new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS), RepairCodec.decodeRequest(checkIn));
+    assertEquals(new GcState(new GcClock(10, 11, 12), 13, /* gcHorizonSeconds= */ 0, Optional.of(history)), GcStateCodec.decode(file));
   }
 
   @Test
-  void fetchTimesAreInTheTrailerAndInTheFile() {
+  void fetchedAndSettledTimesAreInTheTrailer() {
     RepairHistory history =
         HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 1, 5, false))));
     RepairRequest checkIn = new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS);
     RepairReply status =
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
-    GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(history));
-    String trailer = "f757434e0105" + "0109" + "00" + "0000";
+    String trailer = "f757434e0107" + "0109" + "00" + "0000" + "0101";
     Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
     Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + trailer);
-    Bytes file =
-        Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
 
     assertEquals(request, RepairCodec.encodeRequest(checkIn));
     assertEquals(checkIn, RepairCodec.decodeRequest(request));
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));
-    assertEquals(file, GcStateCodec.encode(state));
-    assertEquals(state, GcStateCodec.decode(file));
   }
 
   @Test
@@ -150,11 +147,7 @@ class RepairCodecTest {
             "fe000304"
                 + HISTORY_HEX
                 + "ac02020001"
-                + "f757434e010a"
-                + "0100"
-                + "01bd05"
-                + "01bc05"
-                + "0000");
+                + "f757434e010c" + "0100" + "01bd05" + "01bc05" + "0000" + "0100");
 
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));

@@ -1,4 +1,5 @@
 package network.wcn.wire.storage;
+import network.wcn.domain.replication.MapSummary;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -141,7 +142,7 @@ class StorageCodecTest {
       }
     }
     ReplicaMetadata metadata =
-        new ReplicaMetadata.OfPage(count, -1L, Optional.of(field), DeadFields.NONE, fields);
+        new ReplicaMetadata.OfPage(count, -1L, Optional.of(field), DeadFields.NONE, fields, new MapSummary(-1L, newest));
     Answer page = new Answer.Page(new MapPage(entries, true));
     return StorageCodec.encodeResponse(new StorageResponse.Succeeded(page, Optional.of(metadata)))
         .size();

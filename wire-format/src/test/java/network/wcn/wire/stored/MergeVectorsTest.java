@@ -40,13 +40,11 @@ class MergeVectorsTest {
   /** Clients of ours are answered otherwise, on purpose: the reason, and what they see. */
   private static final Map<String, Different> ANSWERS =
       Map.of(
-          "set, other set of the same version",
-          new Different("equal versions: the greater value wins", seen("two", 1_770_003_600)),
           "set, del of the same version",
           new Different("equal versions: a delete wins", Optional.empty()),
           "set_exp on nothing, older set",
           new Different(
-              "the expiration is a register of its own and does not block an older value",
+              "a TTL change without a value does not block an older value",
               seen("one", 1_770_003_600)),
           "set and newer del, compaction, set in between",
           new Different(
@@ -59,8 +57,8 @@ class MergeVectorsTest {
           "version 0 stores nothing, the reference an empty shell",
           "write_data of an all-zero value",
           "version 0 stores nothing, the reference an empty shell",
-          "set and newer del, compaction",
-          "a tombstone is remembered for a day",
+          "set and newer del, compaction", "a tombstone is remembered for a day",
+"set, del, newer set_exp", "a TTL change does not apply to a tombstone",
           "expired set, compaction",
           "an expired value is remembered for a day, so that nothing older comes back");
 

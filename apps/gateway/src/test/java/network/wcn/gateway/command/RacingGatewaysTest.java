@@ -145,7 +145,7 @@ class RacingGatewaysTest {
 
   private void assertWatchNotices(Runnable writeOfTwo) {
     WatchedKey watched = new WatchedKey(one, Bytes.utf8("h"));
-    watched.begin(one);
+    WatchedKey.begin(List.of(watched), one);
     assertThat(watched.isUnchangedIn(one)).isTrue();
     writeOfTwo.run();
     assertEquals(Reply.of("2"), run(one, "HGET h f"));

@@ -439,7 +439,7 @@ class SessionTest {
   void onlyPlainReadsOfAReadonlyConnectionUseTheNearestReplica(
       boolean isEnabled, String before, String request, boolean isNearest) {
     Store.Options options =
-        new Store.Options(Duration.ofDays(1), false, false, false, false, isEnabled);
+        new Store.Options(Duration.ofDays(1), false, false, false, isEnabled);
     session =
         new Session(
             7,

@@ -143,7 +143,7 @@ class TwoGatewaysTest {
               own.privateNamespace(key),
               () -> limited.now().plusSeconds(5),
               new Store.Options(
-                  TimeToLive.MAX, false, false, false, /* hasLinearizableStrings= */ true, false));
+                  TimeToLive.MAX, false, false, false,  false));
 
       assertEquals(Reply.OK, run(fast, "MSET k v"));
     }

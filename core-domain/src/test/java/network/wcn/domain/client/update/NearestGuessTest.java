@@ -105,15 +105,6 @@ class NearestGuessTest {
     assertThat(update.condition().selection().fields()).contains(name(0));
   }
 
-  @Test
-  void theConditionOfAFirstTtlCoversAllFieldsThatCouldHaveNotes() {
-    steps = finalized(Wanted.SMALL_MAP, draft -> draft.map().expire(HOUR));
-
-    KeyDraft.Result update =
-        writeOn(wanted -> withLastingFields(wanted, name(0), name(1))).update();
-
-    assertThat(update.condition().selection().fields()).contains(name(0), name(1));
-  }
 
   /** A field that is both named and leading counts twice towards the size of a read. */
   @Test

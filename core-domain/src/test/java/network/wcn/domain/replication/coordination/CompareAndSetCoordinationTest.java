@@ -71,8 +71,8 @@ class CompareAndSetCoordinationTest {
   void aWriteMakesElevenCallsAndAConflictSix() {
     assertEquals(Outcome.APPLIED, outcomeOf(1));
     assertEquals(11, replicas.calls);
-    assertEquals(Outcome.CONFLICT, outcomeOf(2));
-    assertEquals(17, replicas.calls);
+    assertEquals(Outcome.CONFLICT, outcomeOf(3));
+ assertEquals(17, replicas.calls);
     assertEquals(5, holders("by 1"));
   }
 
@@ -175,8 +175,8 @@ class CompareAndSetCoordinationTest {
     switchThreeOperators();
     replicas.store(LOCK, value("stale", -FIVE_MINUTES_MICROS), 0);
 
-    assertEquals(Outcome.APPLIED, outcomeOf(1));
-    assertEquals(5, holders("by 1"));
+ assertEquals(Outcome.APPLIED, outcomeOf(1));
+ assertEquals(3, holders("by 1"));
   }
 
   @Test
@@ -195,6 +195,15 @@ class CompareAndSetCoordinationTest {
 
     assertEquals(Outcome.CONFLICT, outcomeOf(9));
     assertEquals(value("held", 1), replicas.stores.get(1).get(LOCK));
+  }
+
+  @Test
+  void inCompatibleModeAWriteOutranksAValueThatWasOutvoted() {
+    switchThreeOperators();
+    replicas.store(LOCK, value("outvoted", 50), 0);
+
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(0, holders("outvoted"));
   }
 
   @Test

@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.coordination;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.ALL;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.MAP;
@@ -33,10 +34,10 @@ class DeadFieldsTest {
     }
   }
 
-  private void assertPage(List<String> fields, boolean hasNext) {
+  private void assertPage(List<String> fields) {
     MapPage page = ((Answer.Page) group.run(SCAN)).page();
     assertEquals(fields, page.entries().stream().map(entry -> entry.field().toUtf8()).toList());
-    assertEquals(hasNext, page.hasNext());
+    assertFalse(page.hasNext());
   }
 
   @Test
@@ -44,7 +45,7 @@ class DeadFieldsTest {
     storeRun("m", 1_000, expired(LARGE, 1), ALL);
     storeRun("z", 1, value("live", 2), ALL);
 
-    assertPage(List.of("z0000"), false);
+    assertPage(List.of("z0000"));
     assertEquals(5, group.sent().size());
   }
 
@@ -54,7 +55,7 @@ class DeadFieldsTest {
     storeRun("n", 100, expired(LARGE, 1), 2, 3);
     storeRun("z", 1, value("live", 2), ALL);
 
-    assertPage(List.of("z0000"), false);
+    assertPage(List.of("z0000"));
   }
 
   @Test
@@ -64,18 +65,18 @@ class DeadFieldsTest {
     storeRun("m", 1, ReplicaGroup.renewed(expired(Bytes.utf8("kept"), 1), 9, 2), 2, 3, 4);
     group.kill(2);
 
-    assertPage(List.of("m0000"), false);
+    assertPage(List.of("m0000"));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void aPagePromisesMoreOnlyIfALiveFieldFollows(int liveBehind) {
+  void expiredFieldsTakeNoRoomInAPage(int liveBehind) {
     group.replicas.limits = new PageLimits(10, 1 << 20);
     storeRun("a", 1, value("live", 2), ALL);
     storeRun("d", 35, expired(LARGE, 1), ALL);
     storeRun("z", liveBehind, value("live", 2), ALL);
 
-    assertPage(List.of("a0000"), liveBehind > 0);
+    assertPage(List.of("a0000", "z0000").subList(0, 1 + liveBehind));
   }
 
   @Test
@@ -100,7 +101,7 @@ class DeadFieldsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void whetherAFieldFollowsAPageIsMergedWhereAllReplicasDiffer(boolean isLive) {
+  void aFieldBehindExpiredOnesIsMergedWhereAllReplicasDiffer(boolean isLive) {
     group.replicas.limits = new PageLimits(10, 1 << 20);
     storeRun("a", 1, value("live", 2), ALL);
     storeRun("d", 15, expired(LARGE, 1), ALL);
@@ -111,6 +112,42 @@ class DeadFieldsTest {
       storeRun("z", 1, StoredRecord.tombstone(version(9)), 0);
     }
 
-    assertPage(List.of("a0000"), isLive);
+    assertPage(isLive ? List.of("a0000", "z0000") : List.of("a0000"));
+  }
+
+  /** Equal live fields would hide that the answer depends on which replicas are asked. */
+  @Test
+  void aDeleteThatOnlyOneReplicaHasIsFinalOnceAPageHasShownIt() {
+    storeRun("f", 1, value("v", 1), 2, 3, 4);
+    storeRun("f", 1, StoredRecord.tombstone(version(2)), 2);
+    group.kill(3, 4);
+
+    assertPage(List.of());
+
+    assertEquals(group.records(2), group.records(0));
+    assertEquals(group.records(2), group.records(1));
+  }
+
+  @Test
+  void replicasAgreeAlthoughOnlySomeHaveRemovedATombstone() {
+    group.replicas.gcHorizonSeconds = ReplicaGroup.NOW;
+    storeRun("d", 1, StoredRecord.tombstone(ReplicaGroup.twoDaysOld("").header().version()), 0);
+
+    group.beginWithThree(SCAN);
+    group.settle();
+
+    assertEquals(3, group.sent().size());
+  }
+
+  @Test
+  void aPageIsFoundBehindMoreDifferencesThanOneMergeReads() {
+    for (int replica : ALL) {
+      storeRun("f", 600, value("v", 1 + replica), replica);
+    }
+    storeRun("f", 600, StoredRecord.tombstone(version(9)), 0);
+    storeRun("z", 1, value("live", 2), ALL);
+    group.kill(4);
+
+    assertPage(List.of("z0000"));
   }
 }

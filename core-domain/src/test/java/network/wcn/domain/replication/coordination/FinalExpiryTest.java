@@ -1,4 +1,7 @@
 package network.wcn.domain.replication.coordination;
+import org.junit.jupiter.params.provider.CsvSource;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.replication.paxos.KeyTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -77,7 +80,7 @@ class FinalExpiryTest {
     SteppedRequest renewal = SteppedRequest.update(hash, 2, renewal(), List.of(0, 1, 2));
     renewal.deliverTo(0, 1, 0); // Two promises, and the first accept.
     hash.replicas.now += TTL_SECONDS + 1;
-    fillDisks();
+    fillDisks(DiskBudget.Level.NO_WRITES);
 
     var read = new Operation.ReadKey(Wanted.fields(List.of(LEASE)).selectionOf(ReplicatedMap.KEY));
     var response = hash.replicas.run(read, context -> Coordinations.of(read, context));
@@ -96,14 +99,64 @@ class FinalExpiryTest {
                 ReplicatedMap.KEY.field(LEASE),
                 StoredRecord.value(Bytes.utf8("plain"), hash.in(-1), hash.clientTime()),
                 replica));
-    fillDisks();
+ fillDisks(DiskBudget.Level.DELETES_OF_STORED_VALUES);
+
+ assertThat(hasLease()).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExpiryThatWasReadStaysAfterAllClocksAreSetBack(boolean isOfWholeMap) {
+    if (isOfWholeMap) {
+      hash.update(map -> map.expire(hash.in(1)));
+    }
+    KeyDraft renewal = renewal();
+    hash.replicas.now += TTL_SECONDS + 1;
+    assertThat(hasLease()).isFalse();
+
+    hash.replicas.now -= TTL_SECONDS + 1;
+
+    assertThat(hash.store(renewal)).isFalse();
+    assertThat(hasLease()).isFalse();
+    assertThat(hash.hget("lease")).isEmpty();
+  }
+
+  @Test
+  void anExpiryThatAScanHasSeenStaysForSlightlySlowerClocks() {
+    KeyDraft renewal = renewal();
+    hash.replicas.now += TTL_SECONDS;
+    IntStream.range(0, 2).forEach(replica -> hash.replicas.clocksAheadMillis.put(replica, 300));
+    assertThat(hash.read(MapDraft::names)).doesNotContain(LEASE);
+
+    hash.replicas.clocksAheadMillis.clear();
+
+    assertThat(hash.store(renewal)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 40000", "1, 40000", "0, 86400000", "0, -40000", "1, -86400000"})
+  void oneWrongClockNeitherEndsNorProlongsALease(int replica, int aheadMillis) {
+    hash.replicas.clocksAheadMillis.put(replica, aheadMillis);
+    hash.replicas.coordinatorAheadMillis = replica == 0 ? aheadMillis : 0;
+    assertThat(hasLease()).isTrue();
+
+    hash.replicas.now += TTL_SECONDS + 1;
 
     assertThat(hasLease()).isFalse();
   }
 
-  private void fillDisks() {
+  @Test
+  void aReadFailsIfTheOnlyTwoClocksAreMinutesApart() {
+    hash.replicas.clocksAheadMillis.put(0, 600_000);
+    hash.replicas.stop(2);
+    var read = new Operation.ReadKey(Wanted.fields(List.of(LEASE)).selectionOf(ReplicatedMap.KEY));
+
+    assertThat(hash.replicas.run(read, context -> Coordinations.of(read, context))).isEqualTo(StorageResponse.of(KeyTime.UNKNOWN));
+  }
+
+  private void fillDisks(DiskBudget.Level level) {
     IntStream.range(0, 3)
-        .forEach(replica -> hash.replicas.diskLevels.put(replica, DiskBudget.Level.NO_WRITES));
+        .forEach(replica -> hash.replicas.diskLevels.put(replica, level));
   }
 
   private KeyDraft renewal() {

@@ -153,14 +153,35 @@ class HeaderTtlTest {
   }
 
   @Test
-  void aRenewalExtendsAFieldThatAPlainWriteHasAdded() {
+  void aRenewalDoesNotProlongAFieldThatAPlainWriteHasAdded() {
     fillAndExpireIn(100);
     hash.hset("the last field", new Expiration(replicas.now + 10));
 
     hash.update(map -> map.expire(hash.in(200)));
     replicas.now += 150;
 
-    assertThat(hash.hcard()).isEqualTo(size + 1);
+    assertThat(hash.hcard()).isEqualTo(size);
+  }
+
+  @Test
+  void aFieldThatAPlainWriteHasAddedEndsWithItsHash() {
+    fillAndExpireIn(100);
+    replicas.now += 50;
+    hash.hset("the last field", Expiration.NEVER);
+
+    replicas.now += 51;
+
+    assertThat(hash.hcard()).isZero();
+  }
+
+  @Test
+  void aChangeOfTheHashsTtlRewritesNoField() {
+    fillAndExpireIn(100);
+    StoredRecord before = replicas.stores.getFirst().get(ReplicatedMap.field("f0"));
+
+    hash.update(map -> map.expire(hash.in(9 * DAY)));
+
+    assertThat(replicas.stores.getFirst()).containsEntry(ReplicatedMap.field("f0"), before);
   }
 
   @Test
@@ -195,87 +216,37 @@ class HeaderTtlTest {
     assertThat(replicas.stores.getFirst()).isEmpty();
   }
 
-  @Test
-  void aHeaderWhoseTombstoneIsGoneDoesNotReturn() {
-    fillAndExpireIn(10);
-    replicas.stop(0);
-    hash.update(map -> map.expire(Expiration.NEVER));
-    replicas.now += 9 * DAY;
-    hash.compact();
-    replicas.stop();
-
-    assertThat(hash.hget("f0")).isPresent();
-    assertThat(hash.hcard()).isEqualTo(size);
-  }
 
   @Test
-  void theTtlInAHeaderOfFormat1IsConverted() {
-    Expiration ttl = hash.in(100);
-    hash.fill(size, ttl);
-    hash.hset("f0", hash.in(50));
-    StoredRecord old =
-        StoredRecord.value(new MapHeader(false, ttl).encode(), ttl, hash.clientTime());
-    replicas.store(MapHeader.keyOf(ReplicatedMap.KEY), old, 0, 1, 2);
+  void aDefaultTtlIsKeptInTheHeaderAndGrowsWithEveryWrite() {
+    hash.fill(size, Expiration.ofDefault(replicas.now + DAY));
+    hash.update(map -> map.field("a").set(Bytes.empty(), Expiration.ofDefault(replicas.now + DAY)));
+    assertThat(replicas.stores.getFirst()).hasEntrySatisfying(ReplicatedMap.field("a"), stored -> assertThat(stored.header().expiration()).isEqualTo(Expiration.NEVER));
+    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
 
-    assertThat(hash.read(MapDraft::expiration).unixMillis()).isEqualTo(ttl.unixMillis());
-    hash.update(map -> map.expire(hash.in(9 * DAY)));
-    replicas.now += 3 * DAY;
-    hash.compact();
+    replicas.now += DAY / 2;
+    hash.update(map -> map.field("b").set(Bytes.empty(), Expiration.ofDefault(replicas.now + DAY)));
+    replicas.now += DAY - 1;
+    assertThat(hash.read(MapDraft::names)).map(Bytes::toUtf8).containsExactly("a", "b");
 
-    assertThat(hash.hcard()).isEqualTo(size - 1);
-  }
-
-  @Test
-  void aConversionMovesTheTtlOfANoteIntoTheHeader() {
-    Expiration ttl = hash.in(100);
-    hash.fill(size, ttl);
-    hash.storeNotes(ttl, Map.of());
-
-    hash.convert();
-
-    assertThat(hash.answerOf(new Operation.Get(MapTtl.noteOf(ReplicatedMap.KEY))))
-        .isEqualTo(new Answer.Found(Optional.empty()));
-    hash.update(map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
-    replicas.now += 101;
+    replicas.now += 1;
     assertThat(hash.hcard()).isZero();
   }
 
   @Test
-  void theFirstWriteToAnOldHashDoesNotUndoAConcurrentPersist() {
-    hash.fill(size, hash.in(100));
-    hash.storeNotes(hash.in(100), Map.of());
-    Consumer<MapDraft> write = map -> map.field("new").set(Bytes.empty(), Expiration.NEVER);
-    KeyDraft delayed = hash.draft(Wanted.NOTHING, write);
-    hash.update(map -> map.expire(Expiration.NEVER));
+  void aFirstDefaultTtlShortensNoField() {
+    hash.fill(size, Expiration.NEVER);
 
-    assertThat(hash.store(delayed)).isFalse();
-    hash.update(write);
+    hash.update(map -> map.field("a").set(Bytes.empty(), Expiration.ofDefault(replicas.now + DAY)));
+    replicas.now += 2 * DAY;
 
-    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
+    assertThat(hash.hget("f0")).isPresent();
   }
 
-  @ParameterizedTest
-  @ValueSource(longs = {0, 3 * DAY})
-  void aNoteThatOutlivesPersistDoesNotApplyToFieldsWithTheirOwnTtls(long laterSeconds) {
-    hash.fill(size, hash.in(5 * DAY));
-    hash.storeNotes(hash.in(9 * DAY), Map.of("f0", hash.in(5 * DAY)));
-    hash.update(map -> map.expire(Expiration.NEVER));
-    replicas.now += laterSeconds;
-    hash.compact();
 
-    hash.update(map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
-    replicas.now += 10 * DAY;
 
-    assertThat(hash.hget("new")).isPresent();
-  }
 
-  @Test
-  void theNoteOfAnEarlierHashDoesNotApplyToANewOne() {
-    hash.storeNotes(hash.in(100), Map.of());
-    hash.fill(size, hash.in(50));
 
-    assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
-  }
 
   @Test
   void theExpiryOfOtherFieldsIsNoConflict() {
@@ -343,29 +314,18 @@ class HeaderTtlTest {
   }
 
   @Test
-  void goingBackToTheDefaultTtlEndsOnlyTheFieldsWithoutTheirOwn() {
+  void goingBackToTheDefaultTtlShortensNoFieldsOwnTtl() {
     fillAndExpireIn(9 * DAY);
     hash.update(map -> map.field("f0").expire(hash.in(5 * DAY)));
 
     hash.update(map -> map.expire(Expiration.ofDefault(replicas.now + DAY)));
     replicas.now += 2 * DAY;
+ assertThat(hash.hget("f0")).isPresent();
 
-    assertThat(hash.hcard()).isOne();
+ replicas.now += 4 * DAY;
+ assertThat(hash.hcard()).isZero();
   }
 
-  @Test
-  void aFieldKeepsTheOwnTtlThatAnOldNoteMarks() {
-    Expiration ofMap = new Expiration(replicas.now + 1_000);
-    Expiration own = new Expiration(replicas.now + 50);
-    hash.fill(size, ofMap);
-    hash.hset("f1", own);
-    hash.storeNotes(ofMap, Map.of("f1", own));
-
-    hash.update(map -> map.expire(hash.in(9_000)));
-    replicas.now += 2_000;
-
-    assertThat(hash.hcard()).isEqualTo(size - 1);
-  }
 
   @Test
   void aSetStaysASetIfItsTtlChangeEndsAfterTheFirstCommit() {
@@ -378,21 +338,12 @@ class HeaderTtlTest {
 
     boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9 * DAY))));
     replicas.stop();
-    replicas.now += 2 * DAY;
+ assertThat(hash.<Boolean>read(MapDraft::isSet)).isTrue();
 
-    assertThat(hash.<Boolean>read(MapDraft::isSet)).isTrue();
+ replicas.now += 2 * DAY;
+ assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
   }
 
-  @Test
-  void aFieldThatIsWrittenBackWithItsExpirationStillFollowsTheHash() {
-    fillAndExpireIn(100);
-    hash.hset("f0", hash.hget("f0").orElseThrow().expiration());
-
-    hash.update(map -> map.expire(hash.in(900)));
-    replicas.now += 200;
-
-    assertThat(hash.hcard()).isEqualTo(size);
-  }
 
   @Test
   void aDeleteIncludesACompareAndSetThatHasOutbidIt() {
@@ -595,14 +546,4 @@ class HeaderTtlTest {
     assertThat(hash.store(overtaken)).isFalse();
   }
 
-  @Test
-  void anUpdateNoticesThatAPermanentFieldHasComeUnderTheTtlOfItsHash() {
-    fillAndExpireIn(10);
-    hash.hset("plain", Expiration.NEVER);
-    KeyDraft overtaken =
-        hash.draft(Wanted.NOTHING, map -> map.field("plain").set(Bytes.empty(), Expiration.NEVER));
-    hash.update(map -> map.expire(hash.in(10)));
-
-    assertThat(hash.store(overtaken)).isFalse();
-  }
 }

@@ -306,7 +306,7 @@ class KeyCoordinationTest {
     assertEquals(
         Outcome.APPLIED, outcomeOf(update(1, map -> map.field(A).set(A, new Expiration(NOW + 2)))));
     Operation extension = update(1, map -> map.field(A).expire(LATER));
-    replicas.clocksAheadMillis.putAll(Map.of(0, 4_000, 1, -600_000, 2, 4_000));
+    replicas.clocksAheadMillis.putAll(Map.of(0, 4_000, 1, -600_000, 2, 4_000, 3, 4_000, 4, 4_000));
 
     assertEquals(Outcome.CONFLICT, outcomeOf(extension));
   }
@@ -314,7 +314,7 @@ class KeyCoordinationTest {
   @ParameterizedTest
   @ValueSource(ints = {-600_000, 5_000, 600_000})
   void aWrongClockDoesNotChangeTheTimeFromWhichATtlCounts(int aheadMillis) {
-    replicas.clocksAheadMillis.putAll(Map.of(0, 910, 1, aheadMillis, 2, 900));
+    replicas.clocksAheadMillis.putAll(Map.of(0, 900, 1, aheadMillis, 2, 900, 3, 900, 4, 900));
 
     assertEquals(NOW * 1_000 + 900, read(EVERYTHING).nowUnixMillis());
   }

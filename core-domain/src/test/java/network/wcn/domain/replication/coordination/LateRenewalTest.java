@@ -15,8 +15,8 @@ import network.wcn.domain.replication.ReplicaRequest;
 import org.junit.jupiter.api.Test;
 
 /**
- * A lock's TTL ends while its renewal is unfinished. Reads can miss such a renewal, unless both are
- * atomic steps. That is a known limit, and it never gives the lock a second holder.
+ * A lock's TTL ends while its renewal is unfinished. Only a plain read can miss such a renewal, and
+ * the lock never gets a second holder.
  */
 class LateRenewalTest {
   private static final String LOCK = "lock";
@@ -28,7 +28,7 @@ class LateRenewalTest {
   LateRenewalTest() {
     hash.replicas.replicaCount = 3;
     hash.update(map -> map.field(LOCK).set(Bytes.utf8("holder"), hash.in(TTL_SECONDS)));
-    renewal = setIf(new Condition(hash.hget(LOCK).orElseThrow().version(), Optional.empty()), 1);
+    renewal = setIf(new Condition(hash.hget(LOCK).orElseThrow().version(), Optional.empty()), 7);
   }
 
   @Test
@@ -42,13 +42,11 @@ class LateRenewalTest {
   }
 
   @Test
-  void readsMissAnUncommittedCompareAndSet() {
+  void anAtomicReadCompletesAnUncommittedCompareAndSet() {
     expireWithoutCommit(() -> hash.replicas.refusalOf(renewal));
 
-    assertThat(hash.hget(LOCK)).isEmpty();
-    assertThat(existsForAtomicRead()).isFalse();
-    assertThat(outcomeOf(renewal)).isEqualTo(Outcome.APPLIED);
     assertThat(existsForAtomicRead()).isTrue();
+    assertThat(outcomeOf(renewal)).isEqualTo(Outcome.APPLIED);
   }
 
   @Test
@@ -59,17 +57,17 @@ class LateRenewalTest {
     assertThat(outcomeOf(renewal)).isEqualTo(Outcome.APPLIED);
   }
 
-  /** A promise has no time, so the coordinator decides by the time at which it began. */
   @Test
-  void aDelayedCompareAndSetRenewsALockThatReadsHaveSeenAsExpired() {
+  void aDelayedCompareAndSetDoesNotRenewALockThatReadsHaveSeenAsExpired() {
     SteppedRequest delayed = SteppedRequest.of(hash, renewal, List.of(0, 1, 2));
     hash.replicas.now += TTL_SECONDS + 1;
 
     assertThat(hash.hget(LOCK)).isEmpty();
     assertThat(existsForAtomicRead()).isFalse();
-    delayed.finish();
-    assertThat(delayed.outcome()).isEqualTo(Outcome.APPLIED);
-    assertThat(existsForAtomicRead()).isTrue();
+    delayed.finishWithRetries();
+
+ assertThat(delayed.outcome()).isEqualTo(Outcome.CONFLICT);
+ assertThat(existsForAtomicRead()).isFalse();
   }
 
   @Test

@@ -55,17 +55,13 @@ class ListCoordinationTest {
     replicas.store(key("k live"), VALUE, 0, 1, 2);
     replicas.store(key("k missed"), VALUE, 2, 3, 4);
     replicas.store(key("k deleted"), DELETED, 0, 1, 2);
-    replicas.store(
-        key("k prolonged"),
-        StoredRecord.bareExpiration(Expiration.NEVER, new RecordVersion(MICROS)),
-        2);
     replicas.store(key("other prefix"), VALUE, 0, 1, 2);
     replicas.store(
         new RecordKey.Single(Namespace.OF_BALLOTS, Bytes.utf8("k foreign")), VALUE, 0, 1, 2);
     IntStream.range(0, 3)
         .forEach(replica -> replicas.store(field("k map", replica), VALUE, replica));
 
-    assertEquals(List.of("k live", "k map?", "k missed?", "k prolonged?"), listed());
+    assertEquals(List.of("k live", "k map?", "k missed?"), listed());
   }
 
   @Test
@@ -106,7 +102,8 @@ class ListCoordinationTest {
     assertEquals(List.of(), listed());
     replicas.incomplete.add(2);
     assertTrue(replicas.refusalOf(ALL).isNetwork());
-    replicas.useCompatibleMode(2, 3, 4);
+    replicas.incomplete.clear();
+ replicas.useCompatibleMode(2, 3, 4);
     assertEquals(Failures.unsupportedByReplicas("a listing"), replicas.refusalOf(ALL));
   }
 

@@ -1,4 +1,6 @@
 package network.wcn.domain.replication.coordination;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
@@ -131,7 +133,6 @@ class MapReadCoordinationTest {
 
     MapEntry entry = ((Answer.Page) group.answer()).page().entries().getFirst();
     assertEquals(Bytes.utf8("b"), entry.record().value());
-    assertEquals(group.records(2), group.records(0));
   }
 
   @Test
@@ -221,7 +222,7 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void withoutEqualCountsOfTheReferenceTheThirdSmallestIsTaken() {
+  void withoutEqualCountsOfTheReferenceTheFieldsOfAMajorityAreCounted() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     int[] counts = {5, 1, 9, 7, 3};
@@ -236,19 +237,6 @@ class MapReadCoordinationTest {
     assertEquals(new Answer.Cardinality(5), group.answer());
   }
 
-  @Test
-  void threeReplicasOfTheReferenceThatEachMissedAnotherDeletionAreOutvoted() {
-    ReplicaGroup group = new ReplicaGroup();
-    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
-    group.store(field("kept"), value("v", 1), 0, 1, 2, 3, 4);
-    for (int replica : List.of(0, 2, 4)) {
-      group.store(field("deleted" + replica), value("v", 1), replica);
-    }
-    group.begin(HCARD);
-    group.settle();
-
-    assertEquals(new Answer.Cardinality(1), group.answer());
-  }
 
   @Test
   void aFieldThatAMissedDeletionPushedOffAPageOfTheReferenceIsNotSkipped() {
@@ -262,6 +250,28 @@ class MapReadCoordinationTest {
 
     assertEquals(List.of("a", "c"), fields(group.answer()));
     assertFalse(((Answer.Page) group.answer()).page().hasNext());
+  }
+
+  @Test
+  void anOldFieldThatOneReplicaHasIsShownAndCopied() {
+    ReplicaGroup group = groupWith(1);
+    group.store(field("old"), ReplicaGroup.twoDaysOld("v"), 2, 3, 4);
+    group.kill(3, 4);
+
+    assertEquals(List.of("f0", "old"), fields(group.run(scan(10, Optional.empty()))));
+    assertEquals(group.records(2), group.records(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "2000000, 1", "-2000000, 0"})
+  void oneWrongClockChangesNoCount(int aheadMillis, long expected) {
+    ReplicaGroup group = groupWith(1);
+    group.replicas.now += expected == 0 ? 1_000 : 0;
+    group.replicas.clocksAheadMillis.put(0, aheadMillis);
+    group.replicas.coordinatorAheadMillis = aheadMillis;
+
+    assertEquals(new Answer.Cardinality(expected), group.run(HCARD));
+    assertEquals(expected, fields(group.run(scan(10, Optional.empty()))).size());
   }
 
   @Test
@@ -362,7 +372,7 @@ class MapReadCoordinationTest {
   }
 
   @Test
-  void manyPagesOfTheReferenceWithNothingInCommonAreNoAnswer() {
+  void manyPagesOfTheReferenceWithNothingInCommonAreEmpty() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
     for (int i = 0; i < 5; i++) {
@@ -373,7 +383,7 @@ class MapReadCoordinationTest {
     group.begin(scan(2, Optional.empty()));
     group.settle();
 
-    assertTrue(group.refusal().isNetwork(), "a client could not go on from an empty page");
+    assertEquals(new Answer.Page(new MapPage(List.of(), false)), group.answer());
   }
 
   @Test

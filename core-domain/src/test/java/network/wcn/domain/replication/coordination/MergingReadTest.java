@@ -1,4 +1,7 @@
 package network.wcn.domain.replication.coordination;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.renewed;
+import java.util.List;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
@@ -101,20 +104,6 @@ class MergingReadTest {
     assertTrue(group.refusal().isNetwork());
   }
 
-  @Test
-  void aNewerRecordThatComesLateIsSpreadBehindTheAnswer() {
-    StoredRecord old = value("old", 1);
-    StoredRecord fresh = value("fresh", 2);
-    group.store(KEY, old, 0, 1, 2, 3, 4);
-    group.store(KEY, fresh, 4);
-    group.begin(GET);
-
-    group.deliver(0, 1, 2);
-    assertEquals(found(old), group.answer());
-    group.settle();
-
-    assertEquals(Optional.of(fresh), group.stored(0, single()));
-  }
 
   @Test
   void anExpirationOnWhichReplicasDifferIsRepaired() {
@@ -144,6 +133,35 @@ class MergingReadTest {
 
     assertEquals(found(expired.merge(extension)), group.answer());
     assertEquals(Optional.of(expired.merge(extension)), group.stored(4, single()));
+  }
+
+  @Test
+  void anOldValueThatOneReplicaHasWinsOverAbsence() {
+    StoredRecord old = twoDaysOld("kept");
+    group.store(KEY, old, 2);
+
+    assertEquals(found(old), group.run(GET));
+    assertEquals(Optional.of(old), group.stored(4, KEY));
+  }
+
+  @Test
+  void aRenewalOfAReplacedValueDoesNotChangeTheTtlOfTheNewOne() {
+    group.store(KEY, renewed(value("old", 1), 9_000, 5), 0, 1);
+    group.store(KEY, value("new", 2), 2, 3, 4);
+
+    assertEquals(found(value("new", 2)), group.run(GET));
+    assertEquals(Optional.of(value("new", 2)), group.stored(0, KEY));
+  }
+
+  @Test
+  void aJoinerDoesNotBringBackWhatItHeldBeforeItWasRemoved() {
+    group.store(KEY, twoDaysOld("deleted"), 3);
+    group.kill(2);
+
+    group.begin(GET, ReplicaGroup.joint(List.of(0, 1, 2), List.of(1, 2, 3)));
+    group.settle();
+
+    assertEquals(ABSENT, group.answer());
   }
 
   private static StorageResponse withMetadata(StorageResponse response, ReplicaMetadata metadata) {

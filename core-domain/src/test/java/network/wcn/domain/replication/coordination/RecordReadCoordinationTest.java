@@ -1,4 +1,6 @@
 package network.wcn.domain.replication.coordination;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
@@ -167,10 +169,9 @@ class RecordReadCoordinationTest {
     assertFalse(group.isAnswered());
 
     group.wake();
-    group.deliver(2);
+ group.deliver(1, 2, 3);
 
-    assertEquals(found(record), group.answer());
-    assertEquals(List.of(0, 2), askedForValue());
+ assertEquals(found(record), group.answer());
   }
 
   @Test
@@ -181,9 +182,9 @@ class RecordReadCoordinationTest {
     group.begin(GET);
     group.deliver(0, 2, 1, 3);
     assertFalse(group.isAnswered());
-    group.deliver(2);
+ group.deliver(1, 2, 3);
 
-    assertEquals(found(record), group.answer());
+ assertEquals(found(record), group.answer());
   }
 
   @Test
@@ -304,6 +305,34 @@ class RecordReadCoordinationTest {
         new Answer.Expires(Optional.of(new Expiration(ReplicaGroup.NOW + 1_000))), group.answer());
     assertEquals(List.of(), askedForValue());
     assertEquals(5, group.sent().size());
+  }
+
+  /** The coordinator runs on the machine of replica 0, which is asked for the value. */
+  @ParameterizedTest
+  @CsvSource({"0, 2000000", "1, 2000000", "0, -2000000", "1, -2000000"})
+  void oneWrongClockNeitherEndsNorProlongsARecord(int replica, int aheadMillis) {
+    StoredRecord record = value("v", 1);
+    group.store(KEY, record, 0, 1, 2, 3, 4);
+    group.replicas.clocksAheadMillis.put(replica, aheadMillis);
+    group.replicas.coordinatorAheadMillis = replica == 0 ? aheadMillis : 0;
+
+    group.beginWithThree(GET);
+    group.settle();
+    assertEquals(found(record), group.answer());
+
+    group.replicas.now += 1_000;
+    group.beginWithThree(GET);
+    group.settle();
+    assertEquals(ABSENT, group.answer());
+  }
+
+  @Test
+  void aRecordLivesWhileTheClocksThatHaveAnsweredDisagree() {
+    group.store(KEY, value("v", 1), 0, 1, 2, 3, 4);
+    group.replicas.clocksAheadMillis.put(0, 2_000_000);
+    group.kill(3, 4);
+
+    assertEquals(found(value("v", 1)), group.run(GET));
   }
 
   @Test

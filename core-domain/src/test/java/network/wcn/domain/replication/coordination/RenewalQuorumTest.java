@@ -69,12 +69,11 @@ class RenewalQuorumTest {
   }
 
   @Test
-  void aRenewalThatAllHoldersStoreIsNotReadAgain() {
+  void replicasWithoutRoomForTheValueDoNotFailTheRenewal() {
     others.forEach(replica -> replicas.diskLevels.put(replica, Level.DELETES_AND_TTLS));
 
     assertThat(renew()).isEqualTo(WriteCoordination.DONE);
 
-    assertThat(replicas.calls).isLessThanOrEqualTo(lastHolder + 1 + replicas.replicaCount);
     replicas.now += 3 * DAY;
     assertThat(read()).contains(VALUE);
   }

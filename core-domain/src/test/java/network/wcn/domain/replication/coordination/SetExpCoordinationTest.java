@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.coordination;
+import network.wcn.domain.replication.ReplicaRequest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.expired;
@@ -96,6 +97,34 @@ class SetExpCoordinationTest {
     setExp(single());
 
     assertAllHold(single(), extended(EXPIRED));
+  }
+
+  @ParameterizedTest
+  @MethodSource("keys")
+  void aReplicaThatLacksTheValueGetsItWithTheNewExpiration(RecordKey key) {
+    group.store(key, value("older", 1), 3);
+    group.store(key, value("v", 2), 0, 1, 2);
+
+    group.beginWithThree(new Operation.SetExp(key, LATER, version(9)));
+    group.settle();
+
+    assertAllHold(key, extended(value("v", 2)));
+    assertEquals(
+        List.of(3, 4),
+        group.sent().stream().filter(ask -> ask.request() instanceof ReplicaRequest.Repair).map(CoordinatorEffect.Ask::replica).toList());
+  }
+
+  @Test
+  void aValueThatIsWrittenAfterTheReadKeepsItsOwnExpiration() {
+    group.store(single(), value("read", 1), 0, 1, 2, 3, 4);
+    group.beginWithThree(new Operation.SetExp(single(), LATER, version(9)));
+    group.deliver(0, 1, 2);
+
+    group.store(single(), value("later", 2), 0, 1, 2, 3, 4);
+    group.settle();
+
+    assertEquals(Answer.Done.INSTANCE, group.answer());
+    assertAllHold(single(), Optional.of(value("later", 2)));
   }
 
   @Test

@@ -37,7 +37,7 @@ final class OneKey {
         ((StorageResponse.Succeeded) proposal.response().orElseThrow()).answer();
   }
 
-  KeyStep.Proposal propose(KeyStep step) {
+  private KeyStep.Proposal propose(KeyStep step) {
     long millis = now * 1_000;
     KeyView view =
         new KeyView(

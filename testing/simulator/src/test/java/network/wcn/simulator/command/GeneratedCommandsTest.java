@@ -41,7 +41,7 @@ class GeneratedCommandsTest {
         /* hasFieldTtls= */ true,
         /* hasJavaClients= */ false,
         /* hasAbandonedWrites= */ false,
-        /* hasLinearizableStrings= */ true,
+        
         Generator.Ttls.draw(random),
         Template.ALL.stream()
             .filter(each -> each.type() == type || each.type() == KeyType.NONE)
@@ -66,7 +66,7 @@ class GeneratedCommandsTest {
     }
     Gateway any =
         application.open(
-            SimulatedChain.NAMESPACES.getFirst(), /* hasLinearizableStrings= */ false, _ -> {});
+            SimulatedChain.NAMESPACES.getFirst(),  _ -> {});
     Replies.elements(any.connect().send(List.of("COMMAND", "LIST")))
         .forEach(name -> served.add(Replies.text(name).toUpperCase(Locale.ROOT)));
   }

@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.coordination;
+import network.wcn.domain.operation.Refusal;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
@@ -20,8 +21,11 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
 import org.junit.jupiter.api.Test;
 
-/** Replicas of the reference answer a deleted record like one that they never had. */
-class HiddenDeletionTest {
+/**
+ * Checks reads in compatible mode. Replicas of the reference answer a deleted record like one that
+ * they never had.
+ */
+class MajorityReadTest {
   private static final StoredRecord VALUE = value("v", 1);
   private static final Answer NOTHING = new Answer.Found(Optional.empty());
   private static final Answer FOUND = new Answer.Found(LiveRecord.of(VALUE, NOW));
@@ -145,32 +149,39 @@ class HiddenDeletionTest {
   }
 
   @Test
-  void aDeletionThatOnlyTheNewReplicasMayHaveTakenIsNotOverlooked() {
+  void aStaleValueWithTheHighestVersionIsOutvoted() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0);
+    group.store(single(), value("stale", 9), 0);
     group.store(single(), VALUE, 1, 2, 3, 4);
-    group.kill(5);
-    group.kill(6);
 
-    group.begin(
-        new Operation.Get(single()),
-        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 2, 5, 6)));
-    group.settle();
-
-    assertTrue(group.refusal().isNetwork(), "0, 5 and 6 may have deleted the value");
+    assertEquals(FOUND, group.run(new Operation.Get(single())));
+    assertEquals(Optional.of(VALUE), group.stored(1, single()));
   }
 
   @Test
-  void aWriteThatOnlyTheNewReplicasTookCountsAtTheEndOfAMigration() {
+  void withoutThreeEqualCopiesNothingIsAnsweredOrSpread() {
     ReplicaGroup group = new ReplicaGroup();
-    group.replicas.useCompatibleMode(2, 3, 4);
-    group.store(single(), VALUE, 0, 6, 7);
+    group.replicas.useCompatibleMode();
+    group.store(single(), VALUE, 0, 1);
+    group.store(single(), value("other", 2), 2, 3);
 
-    group.begin(
-        new Operation.Get(single()),
-        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 5, 6, 7)));
+    group.begin(new Operation.Get(single()));
     group.settle();
 
-    assertEquals(FOUND, group.answer());
+    assertEquals(Refusal.Kind.NO_MAJORITY, group.refusal().kind());
+    assertEquals(Map.of(), group.records(4));
+  }
+
+  /** The reference shows a renewed value with the version of its TTL, which outranks later values. */
+  @Test
+  void aRepairSpreadsTheVersionsThatOurReplicasKnow() {
+    ReplicaGroup group = new ReplicaGroup();
+    StoredRecord renewed = ReplicaGroup.renewed(VALUE, 9_000, 5);
+    group.replicas.useCompatibleMode(1, 2);
+    group.store(single(), renewed, 1, 2, 3, 4);
+
+    assertEquals(ReplicaGroup.found(renewed), group.run(new Operation.Get(single())));
+    assertEquals(Optional.of(renewed), group.stored(0, single()));
   }
 }
