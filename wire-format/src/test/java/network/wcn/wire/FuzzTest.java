@@ -49,8 +49,6 @@ import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ShardChange;
-import network.wcn.domain.replication.ReplicaMetadata;
-import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.usage.StorageTally;
@@ -390,8 +388,9 @@ class FuzzTest {
         "TimeCodec.decodeIsNative",
         again(
             TimeCodec::decodeIsNative,
-            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has)),
-        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true)));
+            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has, false)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, false)));
+    add("TimeCodec.decodeHasOneReplica", again(TimeCodec::decodeHasOneReplica, has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)), List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
     add(
         "TimeCodec.decode",
         again(TimeCodec::decode, TimeCodec::encode),
@@ -411,10 +410,7 @@ class FuzzTest {
   }
 
   private List<Bytes> withTrailers() {
-    return Stream.generate(() ->
-            any.coin()
-                ? new RequestTrailer.Repair(any.header())
-                : new RequestTrailer.Read(RequestTrailer.Detail.HEADERS, any.u64()))
+    return Stream.generate(() -> any.trailer())
         .limit(100)
         .map(trailer ->
             StorageCodec.encodeRequest(
@@ -426,13 +422,7 @@ class FuzzTest {
   }
 
   private List<Bytes> withMetadata() {
-    return Stream.generate(() ->
-            new ReplicaMetadata.OfPage(
-                any.list(
-                    5,
-                    () ->
-                        new ReplicaMetadata.FieldHeader(
-                            any.bytes(4), any.header(), any.optional(any::bytes)))))
+    return Stream.generate(() -> any.metadataOfMap())
         .limit(100)
         .map(metadata ->
             StorageCodec.encodeResponse(

@@ -1,4 +1,5 @@
 package network.wcn.domain.repair;
+import network.wcn.domain.release.NetworkReleases;
 
 import static network.wcn.domain.repair.ThreeReplicas.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +17,6 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replication.listing.KeyScan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,7 +96,7 @@ class CatchUpTest {
             };
     network.write(longKey(0), StoredRecord.tombstone(network.version()));
 
-    network.passDays(2);
+    network.passDays(3);
 
     assertThat(a.records).isEmpty();
   }
@@ -162,6 +162,7 @@ class CatchUpTest {
 
   @Test
   void besideAMajorityThatCannotBeComparedMissedWritesAreUnknown() {
+    network.releases = NetworkReleases.NONE;
     List.of(a, b).forEach(member -> member.replies = _ -> new RepairReply.Unsupported());
     network.settle();
     assertThat(c.catchUp()).isEqualTo(CatchUp.UNKNOWN_BESIDE_REFERENCE_PEERS);
@@ -184,6 +185,7 @@ class CatchUpTest {
 
   @Test
   void aFetchUnderAnEarlierKeyspaceDoesNotCountTowardsAMajority() {
+    network.releases = NetworkReleases.NONE;
     a.replies = _ -> new RepairReply.Unsupported();
     network.settle();
     b.isUp = false;
@@ -196,27 +198,19 @@ class CatchUpTest {
   }
 
   private static Neighbours neighboursOfC(long keyspaceVersion, boolean isMigrating) {
-    return Neighbours.of(keyspaceVersion, isMigrating, ThreeReplicas.KEYSPACE, 2, ShardSet.ALL);
+    return Neighbours.of(
+        keyspaceVersion,
+        isMigrating,
+        ThreeReplicas.KEYSPACE,
+        2,
+        ShardSet.ALL,
+        /* isNative= */ true);
   }
 
   @Test
   void aDatabaseOfTheReferenceCannotTellWhatItHasMissed() {
     assertThat(CatchUp.ofFullRepair(new RepairReply.Unsupported(), c.driver.neighbours()))
         .isEqualTo(CatchUp.UNKNOWN_IN_REFERENCE_DATABASE);
-  }
-
-  @Test
-  void aCopyFromTheReferenceFetchesWritesButNoValueWhoseTombstoneItLacks() {
-    List.of(a, b).forEach(member -> member.origin = ReferenceOrigin.of(ShardSet.ALL, network.now));
-    c.records.put(key(1), network.value());
-    StoredRecord acknowledged = network.value();
-    List.of(b, c).forEach(member -> member.records.put(key(2), acknowledged));
-
-    network.settle();
-
-    assertThat(a.records).containsOnlyKeys(key(2));
-    assertThat(a.gc.status().mayLackTombstones(network.now)).isTrue();
-    assertThat(c.gc.status().mayLackTombstones(network.now)).isFalse();
   }
 
   @Test

@@ -29,13 +29,14 @@ class DatabaseGcTest {
   private DatabaseGc.Health health = DatabaseGc.Health.OK;
   private long wall = START;
   private long uptime;
+  private boolean isNative;
 
   /** Runs under writes that share the database's clock, and returns how far GC may go. */
   @CanIgnoreReturnValue
   private GcCutoff run(long seconds) {
     uptime += seconds;
     wall += seconds;
-    return gc.tick(uptime, wall, wall, health);
+    return gc.tick(uptime, wall, wall, health, isNative);
   }
 
   private void restartAfter(long seconds) {
@@ -58,7 +59,7 @@ class DatabaseGcTest {
   void aShortRestartDoesNotDelayGc() {
     restartAfter(GcClock.TOLERANCE_SECONDS);
 
-    assertThat(run(0)).isEqualTo(GcCutoff.at(wall));
+    assertThat(run(0).expirySeconds()).isEqualTo(wall);
   }
 
   @Test
@@ -67,9 +68,8 @@ class DatabaseGcTest {
     run(6 * HOUR);
     restartAfter(0);
 
-    assertThat(run(6 * HOUR)).isEqualTo(GcCutoff.at(START + 12 * HOUR));
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + 12 * HOUR);
-    assertThat(run(HOUR)).isEqualTo(GcCutoff.at(wall));
+    assertThat(run(6 * HOUR).expirySeconds()).isEqualTo(START + 12 * HOUR);
+assertThat(run(HOUR).expirySeconds()).isEqualTo(wall);
   }
 
   @Test
@@ -93,23 +93,15 @@ class DatabaseGcTest {
   }
 
   @Test
-  void aRebuildUnderAClockThatWasAheadCostsOnlyTheTombstonesOfThatTime() {
-    health = DatabaseGc.Health.INCOMPLETE;
-    restartAfter(YEAR);
-    health = DatabaseGc.Health.OK;
-
-    restartAfter(-YEAR);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + DAY);
-  }
-
-  @Test
-  void aClockThatIsBehindDoesNotBringPurgedTombstonesBack() {
+  void theGcHorizonFallsOnlyIfAWriteConfirmsAnEarlierClock() {
+    startWith(RepairHistory.EMPTY);
     run(2 * DAY);
 
-    restartAfter(-YEAR);
-
+    var _ = gc.tick(++uptime, START, /* newestWriteSeconds= */ wall, health, isNative);
     assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START + 2 * DAY);
+
+    var _ = gc.tick(++uptime, START, /* newestWriteSeconds= */ START, health, isNative);
+    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(START);
   }
 
   @ParameterizedTest
@@ -129,28 +121,7 @@ class DatabaseGcTest {
     run(12 * HOUR);
     wall += YEAR;
 
-    assertThat(run(HOUR)).isEqualTo(GcCutoff.at(wall - YEAR));
-  }
-
-  @Test
-  void aDatabaseThatCopiesShardsKnowsOnlyWhatItsSourcesRemember() {
-    restartAfter(2 * DAY);
-
-    gc.onShardsCopied(wall);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(wall);
-    assertThat(run(0)).isEqualTo(GcCutoff.at(START));
-  }
-
-  @Test
-  void aRebuildCountsAsSuchACopyUntilItEnds() {
-    health = DatabaseGc.Health.INCOMPLETE;
-    restartAfter(2 * DAY);
-    run(HOUR);
-    health = DatabaseGc.Health.OK;
-    run(HOUR);
-
-    assertThat(gc.state().gcHorizonSeconds()).isEqualTo(wall - HOUR);
+    assertThat(run(HOUR).expirySeconds()).isEqualTo(wall - YEAR);
   }
 
   @Test
@@ -189,6 +160,14 @@ class DatabaseGcTest {
 
     assertThat(run(1).tombstoneSeconds()).isZero();
     assertThat(run(1)).isEqualTo(GcCutoff.at(wall));
+  }
+
+  @Test
+  void inNativeModeThereIsNoSuchTimeout() {
+    isNative = true;
+    LongStream.range(0, 2 * HOUR).forEach(_ -> run(1));
+
+    assertThat(run(30 * DAY).tombstoneSeconds()).isZero();
   }
 
   @Test

@@ -16,8 +16,10 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.wire.Vectors;
 import org.junit.jupiter.api.DynamicTest;
@@ -38,13 +40,11 @@ class MergeVectorsTest {
   /** Clients of ours are answered otherwise, on purpose: the reason, and what they see. */
   private static final Map<String, Different> ANSWERS =
       Map.of(
-          "set, other set of the same version",
-          new Different("equal versions: the greater value wins", seen("two", 1_770_003_600)),
           "set, del of the same version",
           new Different("equal versions: a delete wins", Optional.empty()),
           "set_exp on nothing, older set",
           new Different(
-              "the expiration is a register of its own and does not block an older value",
+              "a TTL change without a value does not block an older value",
               seen("one", 1_770_003_600)),
           "set and newer del, compaction, set in between",
           new Different(
@@ -57,8 +57,8 @@ class MergeVectorsTest {
           "version 0 stores nothing, the reference an empty shell",
           "write_data of an all-zero value",
           "version 0 stores nothing, the reference an empty shell",
-          "set and newer del, compaction",
-          "a tombstone is remembered for a day",
+          "set and newer del, compaction", "a tombstone is remembered for a day",
+"set, del, newer set_exp", "a TTL change does not apply to a tombstone",
           "expired set, compaction",
           "an expired value is remembered for a day, so that nothing older comes back");
 
@@ -160,7 +160,10 @@ class MergeVectorsTest {
         case "write_data" -> merge(StoredValue.decode(Vectors.hex(op, "hex")).record());
         case "now" -> nowUnixSeconds = op.get("unix_seconds").asLong();
         case "full manual compaction" ->
-            stored = stored.filter(record -> record.header().isRemembered(nowUnixSeconds));
+            stored =
+                stored.filter(record ->
+                    GcCutoff.at(nowUnixSeconds).verdictOn(record.header())
+                        != Retention.Verdict.REMOVE);
         default -> throw new IllegalArgumentException(op.toString());
       }
     }
