@@ -3,6 +3,7 @@ package network.wcn.domain.client.update;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.record.MapTtl;
 
 /** What a {@link KeyLoad} wants its driver to do next. */
 public sealed interface LoadEffect {
