@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import network.wcn.app.node.service.DatabaseCalls;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
@@ -110,7 +111,7 @@ public final class MapPurger implements AutoCloseable {
         break;
       }
       for (Bytes name : due.names()) {
-        MapKey map = PurgeList.mapOf(name);
+        MapKey map = MapKey.fromBytes(name);
         ShardId shard = ShardId.of(map.key());
         if (!holds(slot.getAsInt(), shard)) {
           unlist(map, entryVersionOf(map));

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import network.wcn.app.node.service.coordination.DatabaseCalls;
+import network.wcn.app.node.service.DatabaseCalls;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;

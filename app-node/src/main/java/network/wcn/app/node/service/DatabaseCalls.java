@@ -1,4 +1,4 @@
-package network.wcn.app.node.service.coordination;
+package network.wcn.app.node.service;
 
 import java.time.Duration;
 import java.util.Optional;
