@@ -17,7 +17,6 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.handler.PurgeList;
 
 /**
  * The delete and the TTL change of a whole map, as a network that was finalized at 0.7.0 stored
@@ -94,7 +93,7 @@ public record RangeWrites(MapHeader header, Optional<TtlChange> ttlChange) {
         .filter(unused -> in(restored).isPresent())
         .map(map ->
             Map.<RecordKey, StoredRecord>of(
-                PENDING.field(PurgeList.nameOf(map)),
+                PENDING.field(map.toBytes()),
                 StoredRecord.value(Bytes.empty(), Expiration.NEVER, restored.header().version())))
         .orElse(Map.of());
   }
@@ -118,7 +117,7 @@ public record RangeWrites(MapHeader header, Optional<TtlChange> ttlChange) {
           return true;
         });
     listed.forEach((name, version) -> {
-      MapKey map = PurgeList.mapOf(name);
+      MapKey map = MapKey.fromBytes(name);
       records
           .read(MapHeader.keyOf(map))
           .flatMap(RangeWrites::in)

@@ -34,19 +34,7 @@ public final class PurgeList {
   private PurgeList() {}
 
   public static RecordKey entryKey(MapKey map) {
-    return KEY.field(nameOf(map));
-  }
-
-  /** Returns the name of a map's entry. */
-  public static Bytes nameOf(MapKey map) {
-    return map.namespace().toBytes().concat(map.key());
-  }
-
-  /** Returns the map that an entry's name stands for. */
-  public static MapKey mapOf(Bytes name) {
-    return new MapKey(
-        Namespace.fromBytes(name.slice(0, Namespace.SIZE_BYTES)),
-        name.slice(Namespace.SIZE_BYTES, name.size()));
+    return KEY.field(map.toBytes());
   }
 
   /**

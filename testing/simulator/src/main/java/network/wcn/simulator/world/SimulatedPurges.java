@@ -2,6 +2,7 @@ package network.wcn.simulator.world;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.handler.PurgeList;
@@ -50,7 +51,7 @@ final class SimulatedPurges {
   private void purgeAfter(Optional<Bytes> cursor, SimulatedNode node) {
     ReplicaMetadata.OfFields due =
         operator.database.scan(PurgeList.dueAt(node.clock.unixSeconds(), cursor));
-    due.names().forEach(name -> node.purge(PurgeList.mapOf(name)));
+    due.names().forEach(name -> node.purge(MapKey.fromBytes(name)));
     if (due.resumeAfter().isPresent()) {
       purgeAfter(due.resumeAfter(), node);
     }
