@@ -230,7 +230,7 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
       case Admission.Accepted accepted -> {
         if (server.admitIdentified(address, accepted.peerClass())) {
           handler = accepted.handler().orElse(requestedService);
-          accept(preamble, accepted.peerClass(), suffix.sharesStream());
+          accept(preamble, accepted.peerClass(), suffix);
         } else {
           state = State.REFUSED;
           close();
@@ -261,21 +261,21 @@ final class ServerConnection extends Deadlines.Entry implements QuicConnection.L
     }
   }
 
-  private void accept(QuicStream preamble, PeerClass acceptedClass, boolean offersSharedStream) {
+  private void accept(QuicStream preamble, PeerClass acceptedClass, HandshakeSuffix offer) {
     state = State.ACCEPTED;
     peerClass = Optional.of(acceptedClass);
     deadlines().remove(this);
     sharesStreams =
-        offersSharedStream
+        offer.sharesStream()
             && mayShareStream(acceptedClass)
             && server.transport.settings.sharedStreams();
     metricsByMethod =
         server.transport.metrics.inboundCalls(
             server.settings.name(), addressLabel(), service.api());
     usage = server.newUsage(acceptedClass, deadlines(), this::onPeerNotReading);
-    // The reference expects nothing after the status.
+    // A peer that has announced no release does not expect ours.
     HandshakeSuffix answer =
-        new HandshakeSuffix(sharesStreams, peerRelease.map(unused -> ReleaseFence.OWN));
+        new HandshakeSuffix(sharesStreams, offer.release().map(unused -> ReleaseFence.OWN));
     send(preamble, new ConnectionStatus.Accepted(), answer.encode(service.api()));
     earlyStreams.forEach(this::begin);
     earlyStreams.clear();
