@@ -40,8 +40,6 @@ import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.wire.storage.RepairCodec;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers the requests of full repair, which also carry the finalized release, and passes all other
@@ -50,7 +48,6 @@ import org.slf4j.LoggerFactory;
  * @see "docs/internals/protocol.md#full-repair"
  */
 public final class RepairRequests implements RpcService, AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(RepairRequests.class);
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
   private static final int THREADS = 4;
 

@@ -51,7 +51,6 @@ public final class BulkTransfers {
   private final DataExport exports;
   private final DataImport imports;
   private final ShardDrops drops;
-  private final Supplier<MissingShards> missing;
   private final UnaryOperator<MissingShards> mergeMissingShards;
   private final Map<RpcMethod, Semaphore> permitsByMethod = new ConcurrentHashMap<>();
 
@@ -78,7 +77,6 @@ public final class BulkTransfers {
       BooleanSupplier isNative) {
     this.drops = drops;
     this.store = store;
-    this.missing = missing;
     this.mergeMissingShards = mergeMissingShards;
     this.exports = new DataExport(store, missing, drops, isNative, largeTransfers);
     this.imports = new DataImport(committer, signatures, listener);
