@@ -6,6 +6,8 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,5 +27,19 @@ class HandshakeSuffixTest {
   void pingsAndMalformedBytesAfterAnOfferAnnounceNothing(String hex) {
     assertThat(HandshakeSuffix.decode(Api.REPLICA, Preamble.OFFER.concat(Bytes.fromHex(hex))))
         .isEqualTo(new HandshakeSuffix(true, Optional.empty()));
+  }
+
+  @Test
+  void anOfferWithoutAReleaseIsRefusedAsTooOld() {
+    Optional<Release> sender = HandshakeSuffix.decode(Api.REPLICA, Preamble.OFFER).senderRelease();
+    ReleaseFence inCompatibleMode = ReleaseFence.ofServer(Optional.empty());
+
+    assertThat(inCompatibleMode.refusalOf(sender))
+        .contains("runs a release before " + ReleaseFence.PREVIOUS + ", and has to be upgraded");
+  }
+
+  @Test
+  void aSenderWithoutASuffixIsTheReference() {
+    assertThat(HandshakeSuffix.decode(Api.REPLICA, Bytes.empty()).senderRelease()).isEmpty();
   }
 }
