@@ -164,11 +164,7 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     if (!isNew) {
       prepareRestart(devnet);
     } else {
-      DevnetFile file =
-          plan(devnet.network().directory())
-              .generate()
-              .withReplicas(shape.replicas(directoryOption))
-              .withCompatibleMode(reference.needsCompatibleMode());
+      DevnetFile file = newFile(devnet.network().directory());
       requireUsableChain(file);
       ReferenceServers referenceServers = reference.ofNew(file, directoryOption);
       devnet.network().create(file);
@@ -209,6 +205,14 @@ public final class DevnetCommand implements Runnable, TopLevelCommand {
     DevnetPlan plan = shape.plan(directory, memory, directoryOption);
     checkMemory(plan.memoryMib(), plan.operatorCount() * (plan.nodesPerOperator() + 1));
     return plan;
+  }
+
+  /** Returns the file of a new network with these options. */
+  DevnetFile newFile(Path directory) {
+    return plan(directory)
+        .generate()
+        .withReplicas(shape.replicas(directoryOption))
+        .withCompatibleMode(reference.needsCompatibleMode());
   }
 
   private void warnOfLittleMemory(int neededMib) {

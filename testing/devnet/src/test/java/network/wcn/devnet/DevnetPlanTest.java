@@ -19,6 +19,7 @@ import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,13 +70,29 @@ class DevnetPlanTest {
     assertEquals(9_000, planned("--operators", "16", "--memory", "9000").memoryMib());
   }
 
+  @Test
+  void aNetworkIsNativeUnlessTheReferenceMayBeAMember() {
+    assertEquals("native", initialMode());
+    assertEquals("compatible", initialMode("--compatible"));
+    assertEquals("compatible", initialMode("--reference", directory.toString()));
+  }
+
+  private String initialMode(String... options) {
+    return ReleaseSettings.in(DevnetGenesis.of(parsed(options).newFile(directory)).settings())
+        .mode();
+  }
+
   private DevnetPlan planned(String... options) {
+    return parsed(options).plan(directory);
+  }
+
+  private static DevnetCommand parsed(String... options) {
     DevnetCommand devnet = new DevnetCommand();
     var _ =
         new CommandLine(devnet)
             .registerConverter(ServerName.class, ServerName::parse)
             .parseArgs(options);
-    return devnet.plan(directory);
+    return devnet;
   }
 
   @Test
