@@ -107,6 +107,15 @@ class DeployCommandIT {
   }
 
   @Test
+  void aDeploymentNamesTheModeOfItsNetwork() {
+    CommandRun text = run("", OWNER, deploy("--clock-skew-ms", "510", "--yes"));
+    CommandRun json = run("", OWNER, deploy("--clock-skew-ms", "510", "--yes", "--json"));
+
+    assertTrue(text.err().contains("The network is in compatible mode"), text.err());
+    assertEquals("compatible", json.json().path("mode").asText());
+  }
+
+  @Test
   void aNetworkWithThreeReplicasBeginsWithAMigration() {
     String[] command =
         deploy("--replicas", "3", "--weight", "1=250", "--clock-skew-ms", "501", "--yes");
