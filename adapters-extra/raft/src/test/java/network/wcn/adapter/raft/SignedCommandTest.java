@@ -3,6 +3,7 @@ package network.wcn.adapter.raft;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -106,13 +107,13 @@ class SignedCommandTest {
   }
 
   @Test
-  void onlyTheGenesisOfAFinalizedNetworkHasFormatTwo() throws IOException {
+  void aGenesisOfEitherModeHasFormatTwo() throws IOException {
     Bytes finalized =
         Bytes.fromHex(Files.readString(Path.of("src/test/resources/genesis-2.hex")).strip());
     ViewBackup other = new ViewBackup(SingleVoter.NETWORK, state.orElseThrow().ledger().view());
 
     assertEquals(finalized, ViewBackup.decode(finalized).encodeAsGenesis());
-    assertEquals(other.encode(), other.encodeAsGenesis());
+    assertTrue(CheckedFormat.MARKED_BACKUP.isFormatOf(other.encodeAsGenesis()));
   }
 
   @Test

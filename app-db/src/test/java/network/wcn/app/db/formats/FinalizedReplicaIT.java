@@ -10,6 +10,7 @@ import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.harness.Extended;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,9 +52,15 @@ class FinalizedReplicaIT {
     }
   }
 
+  /** In 0.7.0 one operator could finalize alone, so its file does not prove the network's mode. */
   @Test
-  void itKnowsTheFinalizedRelease() {
-    assertThat(new FinalizedFile(directory, new Release(0, 8, 0)).releases().finalized())
+  void itLearnsTheFinalizedReleaseFromItsNodesAgain() {
+    FinalizedFile file = new FinalizedFile(directory, ReleaseFence.OWN);
+    assertThat(file.isNative()).isFalse();
+
+    file.adopt(new Release(0, 7, 0));
+
+    assertThat(new FinalizedFile(directory, ReleaseFence.OWN).releases().finalized())
         .contains(new Release(0, 7, 0));
   }
 }

@@ -255,14 +255,13 @@ class ReleasedFormatsIT {
 
   @ParameterizedTest
   @CsvSource({"rocksdb-1, wcn-rocksdb 1, wcn-rocksdb 2", "lmdb-2, wcn-lmdb 2, wcn-lmdb 3"})
-  void aDirectoryKeepsItsFormatUntilARowNeedsTheNewOne(String name, String before, String after)
+  void aDirectoryGetsTheNewestFormatWhenItIsOpened(String name, String before, String after)
       throws Exception {
     Path database = directory.resolve("database");
     FormatFixtures.unpack(name + ".zip", database);
-    try (CopyableStore store = engineOf(name).open(database)) {
-      store.apply(FormatFixtures.longRecords());
-      assertEquals(before, Files.readString(database.resolve("FORMAT")).strip());
-      store.apply(FormatFixtures.detailedRecords());
+    assertEquals(before, Files.readString(database.resolve("FORMAT")).strip());
+
+    try (CopyableStore _ = engineOf(name).open(database)) {
       assertEquals(after, Files.readString(database.resolve("FORMAT")).strip());
     }
   }

@@ -264,7 +264,7 @@ class RestoreCommandTest {
   }
 
   @Test
-  void aFinalizedBackupIsRestoredIntoFilesThatEarlierReleasesRefuse() throws IOException {
+  void aBackupOfEitherModeIsRestoredIntoFilesOfTheNewestFormat() throws IOException {
     assertThat(
             restore(
                     FIXTURES.resolve("format-2.wcn"),
@@ -277,7 +277,7 @@ class RestoreCommandTest {
     assertThat(Files.readAllBytes(root.resolve("net/192.0.2.1/records")))
         .startsWith(Bytes.utf8("WCNNET\2").toArray());
     assertThat(Files.readAllBytes(root.resolve("unfinalized/192.0.2.1/records")))
-        .startsWith(Bytes.utf8("WCNNET\1").toArray());
+        .startsWith(Bytes.utf8("WCNNET\2").toArray());
   }
 
   @Test
