@@ -314,7 +314,7 @@ class LiveSwitchIT {
   void theReferenceCannotReturnToAFinalizedNetwork() {
     finalized = Optional.of(ReleaseFence.OWN);
 
-    assertThatThrownBy(ask(Action.TO)::orThrow).hasMessageContaining("has finalized release");
+    assertThatThrownBy(ask(Action.TO)::orThrow).hasMessageContaining("is in native mode");
     assertThat(live.isUnderWay()).isFalse();
   }
 
@@ -328,7 +328,7 @@ class LiveSwitchIT {
     mayGoOn.complete(null);
 
     SwitchStatus end = awaitEnd();
-    assertThatThrownBy(end::orThrow).hasMessageContaining("has finalized release");
+    assertThatThrownBy(end::orThrow).hasMessageContaining("is in native mode");
     assertTrue(end.has(Phase.PREPARED));
   }
 }

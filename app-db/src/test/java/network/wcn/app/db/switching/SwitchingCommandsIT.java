@@ -255,7 +255,7 @@ class SwitchingCommandsIT {
   private void assertRefusedAsFinalized(String... words) {
     err.getBuffer().setLength(0);
     assertEquals(ExitStatus.FAILED, run(words), out::toString);
-    assertThat(err.toString()).contains("the network has finalized release");
+    assertThat(err.toString()).contains("the network is in native mode");
   }
 
   @Test

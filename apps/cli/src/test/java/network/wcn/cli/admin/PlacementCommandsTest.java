@@ -33,6 +33,7 @@ import network.wcn.domain.membership.KeySpaceRegistry;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.onchain.KeySpaceSettings;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
@@ -172,7 +173,9 @@ class PlacementCommandsTest {
       network.update(network.readable(6).withNodes(List.of(node.endpoint(), reference.endpoint())));
 
       assertRefused(
-          reference.endpoint().primaryPort() + " runs the reference or a release before 0.3.0",
+          reference.endpoint().primaryPort()
+              + " runs the reference or a release before "
+              + ReleaseFence.PREVIOUS,
           "admin migration start --replicas 3 --clients-upgraded --force --yes");
     }
   }
@@ -369,7 +372,7 @@ class PlacementCommandsTest {
   @Test
   void longLifetimesAreRefusedWhileAServerWouldDropThem() {
     assertRefused(
-        "or its database runs the reference or a release before 0.5.0",
+        "or its database runs the reference or a release before " + ReleaseFence.PREVIOUS,
         "admin settings set --max-ttl unlimited --yes");
   }
 }
