@@ -48,6 +48,9 @@ class PreviousReleaseTest {
           "wcn_db_maps_to_sweep",
           "wcn_db_swept_fields");
 
+  /** What was a literal in that release, and is now assembled. Other tests check these names. */
+  private static final Set<String> ASSEMBLED_NAMES = Set.of("set_exp");
+
   @TempDir private static Path directory;
 
   private static FileSystem archive;
@@ -130,6 +133,7 @@ class PreviousReleaseTest {
     Set<String> shown =
         find("(?<![\\w/.-])([A-Za-z]\\w*_\\w+|/[\\w/.-]*\\w|wcn[.-][\\w.-]*\\w)", docs);
     shown.retainAll(previous.names());
+    shown.removeAll(ASSEMBLED_NAMES);
 
     assertKept(shown, TODAY.names()::contains);
   }
