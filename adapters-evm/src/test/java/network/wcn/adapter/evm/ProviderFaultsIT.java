@@ -1,7 +1,7 @@
 package network.wcn.adapter.evm;
 
+import static network.wcn.harness.Waiting.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -45,9 +45,13 @@ class ProviderFaultsIT extends EvmFaultFixture {
 
     owner.submit(update(1));
 
-    assertEquals(BigInteger.TWO, owner.version());
+    // Calls skip the head check while another thread, such as the balance check, runs it.
+    await("the first provider is still available")
+        .until(() -> {
+          assertEquals(BigInteger.TWO, owner.version());
+          return !isAvailable(link.url("http"));
+        });
     assertTrue(errorsOf(link.url("http")) >= 3);
-    assertFalse(isAvailable(link.url("http")));
   }
 
   @Test
