@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
+import network.wcn.app.node.service.DatabaseCalls;
 import network.wcn.app.node.service.membership.OperatorLinks;
 import network.wcn.app.node.service.membership.ViewSource;
 import network.wcn.domain.Bytes;
@@ -111,7 +112,7 @@ public final class MapPurger implements AutoCloseable {
         break;
       }
       for (StoredField entry : due.fields()) {
-        MapKey map = PurgeList.mapOf(entry.name());
+        MapKey map = MapKey.fromBytes(entry.name());
         ShardId shard = ShardId.of(map.key());
         if (!holds(slot.getAsInt(), shard)) {
           unlist(map, entryVersionOf(map));
