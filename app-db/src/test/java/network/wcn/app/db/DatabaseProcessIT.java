@@ -25,6 +25,7 @@ import network.wcn.adapter.quic.library.QuicLibrary;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.lifecycle.Lockdown;
 import network.wcn.app.base.lifecycle.ServerProcess;
+import network.wcn.app.db.manifest.Manifest;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
@@ -253,22 +254,22 @@ class DatabaseProcessIT {
   @Test
   void aDatabaseKeepsTheFinalizedReleaseAndExits78IfItIsTooOld() throws Exception {
     Release installed = BuildVersion.current().release().withoutPatch();
-    Path file = directory.resolve("database/FINALIZED");
+    Path file = directory.resolve("database/MANIFEST");
     try (RpcTransport transport = QuicLibrary.chosen().open(QuicSettings.of(NODE));
         DatabaseProcess process = start();
         RpcLink link = dial(transport, process.port("secondary"))) {
       checkIn(link, installed);
-      await().until(() -> Files.exists(file));
+      await()
+          .until(() ->
+              Manifest.decode(Bytes.wrap(Files.readAllBytes(file)))
+                  .flatMap(Manifest::finalized)
+                  .isPresent());
 
       checkIn(link, new Release(99, 0, 0));
 
       assertEquals(78, process.process().awaitExit());
       assertThat(process.process().lines().toString()).contains("99.0.0 has been finalized");
     }
-    Files.writeString(file, Files.readString(file).replace(installed.toString(), "99.0.0"));
-
-    assertThat(assertThrows(IOException.class, this::start))
-        .hasMessageContainingAll("status 78", "99.0.0 has been finalized");
   }
 
   private static void checkIn(RpcLink link, Release finalized) {

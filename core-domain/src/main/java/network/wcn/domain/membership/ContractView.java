@@ -66,6 +66,14 @@ public record ContractView(
     return OptionalInt.empty();
   }
 
+  /** Returns the entry in the first slot that holds {@code operator}, if any does. */
+  public Optional<OperatorEntry> entryOf(OperatorId operator) {
+    return operatorSlots.stream()
+        .flatMap(Optional::stream)
+        .filter(entry -> entry.id().equals(operator))
+        .findFirst();
+  }
+
   ContractView withOwner(OperatorId next) {
     return new ContractView(
         next, settings, operatorSlots, keyspaces, keyspaceVersion, migration, maintenance, version);
@@ -81,7 +89,7 @@ public record ContractView(
         owner, next, operatorSlots, keyspaces, keyspaceVersion, migration, maintenance, version);
   }
 
-  ContractView withOperatorSlots(List<Optional<OperatorEntry>> next) {
+  public ContractView withOperatorSlots(List<Optional<OperatorEntry>> next) {
     return new ContractView(
         owner, settings, next, keyspaces, keyspaceVersion, migration, maintenance, version);
   }

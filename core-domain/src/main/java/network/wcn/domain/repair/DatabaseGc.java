@@ -236,6 +236,7 @@ public final class DatabaseGc {
         health,
         isCallerLeader,
         Optional.empty(),
-        missed.read());
+        missed.read(),
+        Optional.empty());
   }
 }

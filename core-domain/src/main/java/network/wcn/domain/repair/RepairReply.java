@@ -12,6 +12,7 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.replica.Loss;
 
 /**
  * The reply to a {@link RepairRequest}. A request that asks for no data is answered with the {@link
@@ -51,6 +52,7 @@ public sealed interface RepairReply {
    * @param isCallerLeader whether the node that checked in holds the lease, and so runs the repairs
    * @param releases the database's releases, which it adds before it replies
    * @param missed the shards in which nodes have reported missed writes that are not fetched yet
+   * @param loss why the database is incomplete, if it is. It adds this before it replies
    */
   record Status(
       long generation,
@@ -60,7 +62,8 @@ public sealed interface RepairReply {
       DatabaseGc.Health health,
       boolean isCallerLeader,
       Optional<ServerReleases> releases,
-      MissedShards missed)
+      MissedShards missed,
+      Optional<Loss> loss)
       implements RepairReply {
     public Status(
         long generation,
@@ -77,7 +80,8 @@ public sealed interface RepairReply {
           health,
           isCallerLeader,
           Optional.empty(),
-          MissedShards.NONE);
+          MissedShards.NONE,
+          Optional.empty());
     }
 
     public Status withReleases(ServerReleases own) {
@@ -89,7 +93,21 @@ public sealed interface RepairReply {
           health,
           isCallerLeader,
           Optional.of(own),
-          missed);
+          missed,
+          loss);
+    }
+
+    public Status withLoss(Optional<Loss> own) {
+      return new Status(
+          generation,
+          gcHorizonSeconds,
+          history,
+          progress,
+          health,
+          isCallerLeader,
+          releases,
+          missed,
+          own);
     }
 
     /**

@@ -1,59 +1,44 @@
 package network.wcn.domain.replica;
 
-import java.util.OptionalLong;
+import java.util.OptionalInt;
 import network.wcn.domain.record.Retention;
 
 /**
  * Decides from a database's files whether it may have {@linkplain ReplicaEvent.Lost lost} writes.
  *
- * <p>Two marker files reveal the loss or rollback of other files. Each is written after the state
- * that it attests:
+ * <p>Two files vouch for each other and for the rest. Each is written after the state that it
+ * attests:
  *
  * <pre>
- *  file           what must be true if it exists
- *  COMMITTED      the engine's files reach the commit position in it, and MISSING exists
- *  MISSING.since  MISSING includes the loss at the time in it, and COMMITTED exists
+ *  file       what must be true
+ *  MANIFEST   the files that it lists exist, including COMMITTED
+ *  COMMITTED  the engine's files reach the position in it, and MANIFEST reaches the number in it
  * </pre>
- *
- * <p>A directory with neither marker was written by an earlier release, and is trusted.
  *
  * @see "docs/operate/recovery.md#lost-files"
  */
 public final class LossRules {
-  /** What a check of the engine's files has found. Anything but INTACT is a loss. */
+  /** What a check of the manifest has found. Anything but INTACT is a loss. */
   public enum Finding {
     INTACT,
-    WRITES_MISSING,
+    ROLLED_BACK,
     POSITION_MISSING
   }
 
   private LossRules() {}
 
   /**
-   * Checks the engine's files against the marker files.
+   * Compares a manifest with the file that holds the commit position.
    *
-   * @param isEngineBehind whether the engine's files have a gap, or end before the committed
-   *     position
-   * @param committed the committed position, if it can be read
-   * @param hasMarkerFile whether one of the two marker files exists, even if it is damaged
+   * @param listsCommitFile whether the manifest says that this file exists
+   * @param committedNumber the manifest's number according to this file, if it can be read
    */
-  public static Finding checkEngineFiles(
-      boolean isEngineBehind, OptionalLong committed, boolean hasMarkerFile) {
-    if (isEngineBehind) {
-      return Finding.WRITES_MISSING;
+  public static Finding checkManifest(
+      int number, boolean listsCommitFile, OptionalInt committedNumber) {
+    if (committedNumber.isEmpty() && listsCommitFile) {
+      return Finding.POSITION_MISSING;
     }
-    return committed.isEmpty() && hasMarkerFile ? Finding.POSITION_MISSING : Finding.INTACT;
-  }
-
-  /**
-   * Returns whether the saved state was rolled back to a copy that could hide a loss. Between two
-   * losses, the set of missing shards only shrinks. So an older copy lists too few missing shards
-   * only if it predates the latest loss. A copy from when the database was new is unsafe too,
-   * because a new database can become complete without a rebuild.
-   */
-  public static boolean isOutdated(Replica saved, long latestLossUnixMicros, boolean isStillNew) {
-    return latestLossUnixMicros > saved.missing().since()
-        || (saved.dataPhase() == ReplicaPhase.NEW && !isStillNew);
+    return number < committedNumber.orElse(number) ? Finding.ROLLED_BACK : Finding.INTACT;
   }
 
   /**

@@ -24,6 +24,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replica.ReplicaEvent.DatabaseChecked;
+import network.wcn.domain.replica.ReplicaEvent.Distrusted;
 import network.wcn.domain.replica.ReplicaEvent.Imported;
 import network.wcn.domain.replica.ReplicaEvent.Lost;
 import network.wcn.domain.replica.ReplicaEvent.NetworkProbed;
@@ -36,6 +37,7 @@ import network.wcn.domain.replica.ReplicaEvent.ReferenceDelivered;
 import network.wcn.domain.replica.ReplicaEvent.ReferenceDeliveryLost;
 import network.wcn.domain.replica.ReplicaEvent.Released;
 import network.wcn.domain.replica.ReplicaEvent.RequestReceived;
+import network.wcn.domain.replica.ReplicaEvent.Restored;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
@@ -104,12 +106,14 @@ public final class Replica {
   /**
    * Which shards the database holds completely.
    *
+   * @param cause why the missing shards are missing
    * @param keyspaceVersion the version that all requests so far have carried; present only in
    *     UNDECIDED
    */
   private record Contents(
       ReplicaPhase phase,
       MissingShards missing,
+      Loss.Cause cause,
       DroppedShards dropped,
       OptionalLong keyspaceVersion) {
     Contents {
@@ -143,12 +147,12 @@ public final class Replica {
 
   /** Returns the state of a database that was just created. */
   public static Replica created(long nowUnixMicros) {
-    return saved(NEW, MissingShards.all(nowUnixMicros), DroppedShards.NONE);
+    return saved(NEW, MissingShards.all(nowUnixMicros), Loss.Cause.EMPTY, DroppedShards.NONE);
   }
 
   /** Returns the state of a database that lacks exactly {@code missing}. */
   public static Replica lacking(MissingShards missing) {
-    return saved(INCOMPLETE, missing, DroppedShards.NONE);
+    return saved(INCOMPLETE, missing, Loss.Cause.LOST, DroppedShards.NONE);
   }
 
   /**
@@ -156,13 +160,17 @@ public final class Replica {
    * an ownership check, because nodes of the reference send none.
    */
   public static Replica saved(
-      ReplicaPhase dataPhase, MissingShards missing, DroppedShards dropped) {
+      ReplicaPhase dataPhase, MissingShards missing, Loss.Cause cause, DroppedShards dropped) {
     boolean isNew = dataPhase == NEW && missing.shards().equals(ShardSet.ALL);
     return new Replica(
         new Access(CLAIMED, DatabaseInstance.NO_RUN, Long.MAX_VALUE),
         WRITABLE,
         new Contents(
-            isNew ? NEW : phaseWith(missing, dataPhase), missing, dropped, OptionalLong.empty()));
+            isNew ? NEW : phaseWith(missing, dataPhase),
+            missing,
+            cause,
+            dropped,
+            OptionalLong.empty()));
   }
 
   /**
@@ -187,8 +195,16 @@ public final class Replica {
 
       // Data: which shards may lack acknowledged writes?
       case Lost(long nowUnixMicros) -> markLost(ShardSet.ALL, nowUnixMicros);
-      case ReferenceDeliveryLost(var shards, long nowUnixMicros) -> markLost(shards, nowUnixMicros);
+      case Restored(long nowUnixMicros) ->
+          markLost(ShardSet.ALL, nowUnixMicros).withCause(Loss.Cause.RESTORED);
+      case Distrusted unused when dataPhase() == NEW -> this;
+      case Distrusted(long nowUnixMicros) ->
+          markLost(ShardSet.ALL, nowUnixMicros)
+              .withCause(loss().map(Loss::cause).orElse(Loss.Cause.RESTORED));
+      case RebuildReported(var reported) when reported.since() > missing().since() ->
+          withMissing(missing().merge(reported)).withCause(Loss.Cause.LOST);
       case RebuildReported(var reported) -> withMissing(missing().merge(reported));
+      case ReferenceDeliveryLost(var shards, long nowUnixMicros) -> markLost(shards, nowUnixMicros);
       case DatabaseChecked(var missing) -> withMissing(missing);
       case Imported() -> withNoMissingShards(COMPLETE).withDropped(DroppedShards.NONE);
       case Released() -> hasNoMissingShards() ? this : withNoMissingShards(RELEASED);
@@ -248,7 +264,8 @@ public final class Replica {
     long since = Math.max(nowUnixMicros, missing().since() + 1);
     return shards.isEmpty()
         ? this
-        : withMissing(new MissingShards(since, missing().shards().with(shards)));
+        : withMissing(new MissingShards(since, missing().shards().with(shards)))
+            .withCause(Loss.Cause.LOST);
   }
 
   private Replica withNoMissingShards(ReplicaPhase next) {
@@ -262,14 +279,23 @@ public final class Replica {
 
   private Replica withData(ReplicaPhase next, MissingShards missing, OptionalLong version) {
     return new Replica(
-        access, writePhase, new Contents(dataPhase().moveTo(next), missing, dropped(), version));
+        access,
+        writePhase,
+        new Contents(dataPhase().moveTo(next), missing, contents.cause, dropped(), version));
+  }
+
+  private Replica withCause(Loss.Cause cause) {
+    return new Replica(
+        access,
+        writePhase,
+        new Contents(dataPhase(), missing(), cause, dropped(), contents.keyspaceVersion));
   }
 
   private Replica withDropped(DroppedShards dropped) {
     return new Replica(
         access,
         writePhase,
-        new Contents(dataPhase(), missing(), dropped, contents.keyspaceVersion));
+        new Contents(dataPhase(), missing(), contents.cause, dropped, contents.keyspaceVersion));
   }
 
   private Replica withAccess(ReplicaPhase next, long run, long untilMillis) {
@@ -371,6 +397,13 @@ public final class Replica {
   /** Returns the shards that await a rebuild. */
   public MissingShards missing() {
     return contents.missing;
+  }
+
+  /** Returns why shards await a rebuild; empty if none does. */
+  public Optional<Loss> loss() {
+    return hasNoMissingShards()
+        ? Optional.empty()
+        : Optional.of(new Loss(contents.cause, missing().since()));
   }
 
   public DroppedShards dropped() {

@@ -36,8 +36,17 @@ public sealed interface ReplicaEvent {
   /** The database has told the node which shards it is missing. */
   record DatabaseChecked(MissingShards missing) implements ReplicaEvent {}
 
-  /** The directory was restored, copied or outdated, or has lost files. */
+  /** The directory was copied or is outdated, or has lost files. */
   record Lost(long nowUnixMicros) implements ReplicaEvent {}
+
+  /** The owner has replaced the records with those of a backup. */
+  record Restored(long nowUnixMicros) implements ReplicaEvent {}
+
+  /**
+   * The records have to be compared with the other replicas, although no write is known to be lost.
+   * This does not accept an earlier loss.
+   */
+  record Distrusted(long nowUnixMicros) implements ReplicaEvent {}
 
   /** A coordinator's read or write has arrived. */
   record RequestReceived(long keyspaceVersion) implements ReplicaEvent {}

@@ -17,7 +17,9 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
 import network.wcn.domain.transfer.TransferRecord.Stage;
 import network.wcn.domain.transfer.TransferSchedule.FailureKind;
@@ -70,6 +72,9 @@ public final class MigrationDriver {
 
   /** How many shards are copied at once where the network sets no limit. */
   private static final int MAX_MIGRATION_COPIES = 64;
+
+  private static final String LOSS_PROBLEM =
+      "too few replicas are complete; restore those that have lost data, or accept the loss with wcn db release";
 
   private final TransferState progress;
   private final ViewConfirmation confirmation = new ViewConfirmation();
@@ -175,14 +180,20 @@ public final class MigrationDriver {
     }
     ContractView contract = view.orElseThrow().contract();
     long version = contract.keyspaceVersion();
-    boolean mayBeNewNetwork = ReferenceCallCounts.mayBeNewNetwork(contract);
+
     if (advance(nowUnixNanos) == MigrationState.COPYING) {
       for (TransferSchedule.Probe probe : currentSchedule().nextProbes(nowUnixNanos)) {
+        boolean mayBeNewNetwork =
+            ReferenceCallCounts.mayBeNewNetwork(contract)
+                && !DataMark.mayHaveHadData(contract, slot.getAsInt());
         effects.add(new MigrationEffect.Probe(scheduleId, probe, version, mayBeNewNetwork));
       }
       currentSchedule()
           .next(nowUnixNanos)
           .forEach(attempt -> effects.add(new MigrationEffect.Copy(scheduleId, attempt, version)));
+      currentSchedule()
+          .nextPolls(nowUnixNanos)
+          .forEach(poll -> effects.add(new MigrationEffect.Poll(scheduleId, poll)));
     }
     boolean needsConfirmation =
         state == MigrationState.CLEANING
@@ -469,6 +480,14 @@ public final class MigrationDriver {
             current -> current.probeFailed(probe.probe(), reason, failureKind, nowUnixNanos));
   }
 
+  /** Reports the result of a poll. */
+  public void pollEnded(MigrationEffect.Poll poll, RepairReply reply) {
+    OptionalInt slot = poll.poll().source().isPresent() ? poll.poll().source() : slot();
+    boolean mayHaveHadData =
+        slot.isEmpty() || DataMark.mayHaveHadData(view.orElseThrow().contract(), slot.getAsInt());
+    scheduleOf(poll).ifPresent(current -> current.pollEnded(poll.poll(), reply, mayHaveHadData));
+  }
+
   /** Reports that all passes of a copy are complete, and its records are on disk. */
   public void copySucceeded(MigrationEffect.Copy copy) {
     scheduleOf(copy).ifPresent(current -> current.copySucceeded(copy.attempt().id()));
@@ -519,23 +538,30 @@ public final class MigrationDriver {
   /** Returns the operator's progress. */
   public MigrationStatus status(long nowUnixNanos) {
     Optional<PeerId> other = progress.otherDriver(nowUnixNanos);
+    Optional<TransferSchedule> running =
+        schedule.filter(unused -> state == MigrationState.COPYING && slot().isPresent());
     SortedSet<Integer> awaited =
-        schedule
-            .filter(unused -> state == MigrationState.COPYING)
-            .map(TransferSchedule::awaitedSlots)
-            .orElseGet(TreeSet::new);
+        running.map(TransferSchedule::awaitedSlots).orElseGet(TreeSet::new);
+    SortedSet<Integer> lost = running.map(TransferSchedule::lostSlots).orElseGet(TreeSet::new);
+    if (lost.remove(LossSurvey.OWN)) {
+      lost.add(slot().orElseThrow());
+    }
     return new MigrationStatus(
-        phase(nowUnixNanos, other.isPresent(), !awaited.isEmpty()),
+        phase(nowUnixNanos, other.isPresent(), !awaited.isEmpty() || !lost.isEmpty()),
         missingCount(),
         schedule.map(current -> previouslyCopiedCount + current.shardCount()).orElse(0),
         schedule.map(current -> previouslyCopiedCount + current.completeCount()).orElse(0),
         schedule.map(TransferSchedule::completeCount).orElse(0),
         schedule.map(TransferSchedule::sources).orElseGet(TreeMap::new),
         awaited,
+        lost,
         other,
         progress.isBehind()
             ? Optional.of("another node of this operator knows of a later migration")
-            : problem.or(confirmation::problem).or(this::safeBlockProblem));
+            : problem
+                .or(confirmation::problem)
+                .or(this::safeBlockProblem)
+                .or(() -> Optional.of(LOSS_PROBLEM).filter(unused -> !lost.isEmpty())));
   }
 
   private Optional<String> safeBlockProblem() {

@@ -49,12 +49,15 @@ public sealed interface MigrationEffect {
   record Copy(int scheduleId, TransferSchedule.Attempt attempt, long keyspaceVersion)
       implements Scheduled {}
 
+  /** Get the repair status of a database, not from a cache, to find out why it is incomplete. */
+  record Poll(int scheduleId, LossSurvey.Poll poll) implements Scheduled {}
+
   /**
    * Find out whether another operator holds any record of some shards.
    *
    * @param keyspaceVersion the newest keyspace version
-   * @param mayBeNewNetwork whether the network has never had a migration. Only then may the result
-   *     be {@link TransferSchedule.Finding#UNWRITTEN}
+   * @param mayBeNewNetwork whether the network has never had a migration, and our operator no data.
+   *     Only then may the result be {@link TransferSchedule.Finding#UNWRITTEN}
    */
   record Probe(
       int scheduleId, TransferSchedule.Probe probe, long keyspaceVersion, boolean mayBeNewNetwork)

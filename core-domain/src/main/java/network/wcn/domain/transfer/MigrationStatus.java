@@ -16,6 +16,8 @@ import network.wcn.domain.identity.PeerId;
  * @param copiedNow how many of those were copied by this driver
  * @param sources what each other operator has sent, by slot
  * @param awaited the slots of the operators without which the rebuild cannot finish
+ * @param lost the slots of the operators, possibly including ours, whose owners have to restore a
+ *     backup or accept their loss before the rebuild can finish
  * @param otherDriver the node that drives the migration instead of this one
  * @param problem why the latest call to our own database or the contract failed, if it did
  */
@@ -27,6 +29,7 @@ public record MigrationStatus(
     int copiedNow,
     SortedMap<Integer, TransferSchedule.SourceProgress> sources,
     SortedSet<Integer> awaited,
+    SortedSet<Integer> lost,
     Optional<PeerId> otherDriver,
     Optional<String> problem) {
   /** What an operator does. */
@@ -35,7 +38,7 @@ public record MigrationStatus(
     IDLE,
     /** No migration runs, but the database has lost data and is being rebuilt. */
     REFILLING,
-    /** The rebuild is stuck because too few operators send data. It needs manual action. */
+    /** The rebuild is stuck because too few complete replicas send data. It needs manual action. */
     UNFILLED,
     /** Another node of the operator does the work. */
     STANDING_BY,
@@ -52,6 +55,7 @@ public record MigrationStatus(
   public MigrationStatus {
     sources = new TreeMap<>(sources);
     awaited = new TreeSet<>(awaited);
+    lost = new TreeSet<>(lost);
   }
 
   /** Returns whether work is waiting for evidence that the cluster view is current. */

@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Function;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 
 /**
@@ -23,11 +25,11 @@ import network.wcn.domain.transfer.ShardTransfer.Purpose;
  * failing, its shards come from a majority of the other replicas.
  *
  * <p>In a rebuild, a shard is complete when a majority of its replicas, not counting this one, have
- * sent all of it: every acknowledged write is on one of them. Without such a majority, it is
- * complete when every other replica has sent what it has, including those that have lost data
- * themselves. An operator that is unreachable or refuses may hold the only copy, and is {@linkplain
- * #awaitedSlots awaited} without a time limit. The others are read meanwhile, so that forcing the
- * database online loses only what that operator alone holds.
+ * sent all of it: every acknowledged write is on one of them. Without such a majority, every other
+ * replica sends what it has, including those that have lost data themselves, and the {@link
+ * LossSurvey} decides whether that is enough. An operator that is unreachable or refuses may hold
+ * the only copy, and is {@linkplain #awaitedSlots awaited} without a time limit. The others are
+ * read meanwhile, so that forcing the database online loses only what that operator alone holds.
  *
  * <p>If a single source is not enough, a copy reads all reachable replicas, so that {@link
  * ShardCopy} can count the holders of old values.
@@ -53,6 +55,7 @@ public final class TransferSchedule {
 
   private final Map<Integer, Running> inFlight = new HashMap<>();
   private final TransferSources sources;
+  private final LossSurvey losses = new LossSurvey();
   private ShardSet newlyCompleted = ShardSet.EMPTY;
   private final int shardCount;
   private int completeShardCount;
@@ -81,7 +84,7 @@ public final class TransferSchedule {
     this.maxCopies = maxCopies;
     this.shardCount = plan.stream().mapToInt(ShardTransfer::count).sum();
     this.sources = sources;
-    plan.forEach(transfer -> waiting.add(new TransferTask(transfer, sources::get)));
+    plan.forEach(transfer -> waiting.add(new TransferTask(transfer, sources::get, losses)));
   }
 
   /** Returns a schedule that copies from an operator only once a probe has found data there. */
@@ -198,6 +201,20 @@ public final class TransferSchedule {
     hasSourceChanged |= sources.probeFailed(probe, reason, failureKind, nowNanos);
   }
 
+  /** Returns the polls that are due. Report each result to {@link #pollEnded}. */
+  List<LossSurvey.Poll> nextPolls(long nowNanos) {
+    return losses.nextPolls(nowNanos);
+  }
+
+  /** Reports the result of a poll; see {@link LossSurvey#onReply}. */
+  void pollEnded(LossSurvey.Poll poll, RepairReply reply, boolean mayHaveHadData) {
+    losses.onReply(poll, reply, mayHaveHadData);
+    hasSourceChanged = true;
+    if (sources.stream().findAny().isEmpty()) {
+      retryDeferred(); // A single machine has no other answer to wait for.
+    }
+  }
+
   /**
    * Returns the copies to start now. Report each result to {@link #copySucceeded(int)}, {@link
    * #copyFailed} or {@link #copyPostponed}.
@@ -224,16 +241,15 @@ public final class TransferSchedule {
         complete(task);
         continue;
       }
-      List<Integer> completeSources = task.sourcesToAsk(nowNanos);
-      boolean isPartial = completeSources.isEmpty();
-      List<Integer> sourceSlots =
-          isPartial ? task.partialSource(nowNanos).stream().toList() : completeSources;
-      if (sourceSlots.isEmpty()) {
+      TransferTask.Choice choice = task.choose(nowNanos);
+      if (!choice.slots().isEmpty()) {
+        newAttempts.add(begin(task, choice.slots(), choice.isPartial()));
+      } else if (task.mayEndWithoutMajority()) {
+        complete(task);
+      } else {
         deferred.add(task);
         isBlocked = isBlocked || task.isBlocked();
-        continue;
       }
-      newAttempts.add(begin(task, sourceSlots, isPartial));
     }
     if (!toSweep.isEmpty()) {
       newAttempts.add(begin(TransferTask.merged(toSweep), List.of(), /* isPartial= */ false));
@@ -355,7 +371,19 @@ public final class TransferSchedule {
    * while anything can still be copied from others.
    */
   public SortedSet<Integer> awaitedSlots() {
-    SortedSet<Integer> awaited = new TreeSet<>();
+    return onceStuck(TransferTask::awaited);
+  }
+
+  /**
+   * Returns the slots of the operators whose loss a rebuild waits to be accepted, with {@link
+   * LossSurvey#OWN} for ours. The result is empty while anything can still be copied.
+   */
+  SortedSet<Integer> lostSlots() {
+    return onceStuck(TransferTask::lost);
+  }
+
+  private SortedSet<Integer> onceStuck(Function<TransferTask, List<Integer>> slotsOf) {
+    SortedSet<Integer> slots = new TreeSet<>();
     List<TransferTask> running = inFlight.values().stream().map(Running::task).toList();
     for (Collection<TransferTask> tasks : List.of(running, waiting, deferred)) {
       for (TransferTask task : tasks) {
@@ -363,11 +391,11 @@ public final class TransferSchedule {
           if (!task.isStuck()) {
             return new TreeSet<>();
           }
-          awaited.addAll(task.unread());
+          slots.addAll(slotsOf.apply(task));
         }
       }
     }
-    return awaited;
+    return slots;
   }
 
   public boolean isComplete() {

@@ -128,7 +128,10 @@ final class TransferState {
     boolean needsReplanning =
         missing
             .filter(cached ->
-                cached.since() == answer.since() && needed.without(cached.shards()).isEmpty())
+                cached.since() == answer.since()
+                    && needed.without(cached.shards()).isEmpty()
+                    // A database that was forced online no longer needs the planned copies.
+                    && needed.isEmpty() == cached.shards().isEmpty())
             .isEmpty();
     missing = Optional.of(new MissingShards(answer.since(), needed));
     exempt = answer.shards().without(needed);

@@ -6,10 +6,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 
 /**
@@ -23,6 +25,7 @@ import network.wcn.domain.transfer.ShardTransfer.Purpose;
 final class TransferTask {
   final ShardTransfer transfer;
   private final IntFunction<TransferSource> sources;
+  private final LossSurvey losses;
 
   /** Operators that sent records which cannot be stored. */
   private final Set<Integer> unusableSlots = new HashSet<>();
@@ -30,9 +33,16 @@ final class TransferTask {
   /** Operators that have sent what they have, in a partial copy. */
   private final Set<Integer> readSlots = new HashSet<>();
 
-  TransferTask(ShardTransfer transfer, IntFunction<TransferSource> sources) {
+  /** The losses that the other replicas had reported when {@link #readSlots} was last cleared. */
+  private List<Optional<Loss>> knownLosses = List.of();
+
+  /** The last poll that began before all replicas were read; empty while any is unread. */
+  private OptionalLong lastPollBeforeAllRead = OptionalLong.empty();
+
+  TransferTask(ShardTransfer transfer, IntFunction<TransferSource> sources, LossSurvey losses) {
     this.transfer = transfer;
     this.sources = sources;
+    this.losses = losses;
   }
 
   /** Returns one task for the shards of several that {@linkplain #needsOnlySweep need a sweep}. */
@@ -43,7 +53,8 @@ final class TransferTask {
             tasks.stream().flatMap(task -> task.transfer.ranges().stream()).toList());
     return new TransferTask(
         new ShardTransfer(shards.ranges(), OptionalInt.empty(), first.transfer.others()),
-        first.sources);
+        first.sources,
+        first.losses);
   }
 
   /**
@@ -55,24 +66,54 @@ final class TransferTask {
         >= transfer.majority();
   }
 
-  /** Returns whether a majority holds nothing, or a rebuild has read all replicas. */
+  /** Returns whether a majority holds nothing. */
   boolean needsNoCopy() {
-    return areEnough(List.of()) || (transfer.purpose() == Purpose.REFILL && unread().isEmpty());
+    return areEnough(List.of());
   }
 
   /** Returns the replicas that may hold records which have not been copied yet. */
-  List<Integer> unread() {
+  private List<Integer> unread() {
     return transfer.othersAndJoiners().stream()
-        .filter(slot -> !readSlots.contains(slot))
-        .filter(slot -> !sources.apply(slot).isEmpty() && !sources.apply(slot).isLostAndEmpty())
+        .filter(slot -> !readSlots.contains(slot) && mayHoldRecords(slot))
         .toList();
   }
 
-  /** Returns the source of the next partial copy, in a rebuild that finds no complete majority. */
-  Optional<Integer> partialSource(long nowNanos) {
-    if (transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)) {
-      return Optional.empty();
+  /** A probe that has found nothing may be older than a restore. */
+  private boolean mayHoldRecords(int slot) {
+    return (!sources.apply(slot).isEmpty() && !sources.apply(slot).isLostAndEmpty())
+        || losses.latestLoss(slot).filter(loss -> loss.cause() == Loss.Cause.RESTORED).isPresent();
+  }
+
+  /** Returns the sources of the next copy, which is partial unless they are complete. */
+  Choice choose(long nowNanos) {
+    List<Integer> complete = sourcesToAsk(nowNanos);
+    if (!complete.isEmpty() || transfer.purpose() != Purpose.REFILL || isWorthWaiting(nowNanos)) {
+      lastPollBeforeAllRead = OptionalLong.empty();
+      return new Choice(complete, /* isPartial= */ false);
     }
+    followLosses();
+    return new Choice(partialSource(nowNanos).stream().toList(), /* isPartial= */ true);
+  }
+
+  /** The sources of a copy; none if the task has to wait. */
+  record Choice(List<Integer> slots, boolean isPartial) {}
+
+  /** Reads all replicas again if one of them has replaced its records, as a restore does. */
+  private void followLosses() {
+    losses.request(transfer.othersAndJoiners());
+    List<Optional<Loss>> latest =
+        transfer.othersAndJoiners().stream().map(losses::latestLoss).toList();
+    if (!latest.equals(knownLosses)) {
+      knownLosses = latest;
+      readSlots.clear();
+    }
+    lastPollBeforeAllRead =
+        unread().isEmpty()
+            ? OptionalLong.of(lastPollBeforeAllRead.orElse(losses.lastPollId()))
+            : OptionalLong.empty();
+  }
+
+  private Optional<Integer> partialSource(long nowNanos) {
     return unread().stream()
         .filter(slot -> !unusableSlots.contains(slot))
         .filter(slot ->
@@ -80,14 +121,48 @@ final class TransferTask {
         .findFirst();
   }
 
+  /**
+   * Returns whether a rebuild may end with the records that all replicas together hold. A joiner's
+   * loss does not count, because each of its writes also went to a majority of the old replicas.
+   */
+  boolean mayEndWithoutMajority() {
+    return hasReadAllWithoutMajority() && losses.withUnacceptedLoss(transfer.others()).isEmpty();
+  }
+
+  /**
+   * Returns whether all replicas were read, and have confirmed afterwards that too few of them are
+   * complete. A replica may have lost its records just before it was read.
+   */
+  private boolean hasReadAllWithoutMajority() {
+    return lastPollBeforeAllRead.isPresent()
+        && losses.haveAnsweredAfter(transfer.othersAndJoiners(), lastPollBeforeAllRead.getAsLong())
+        && countSources(losses::isComplete) < transfer.sourcesNeeded();
+  }
+
+  /** Returns the operators that are still to be read, or else those that do not answer. */
+  List<Integer> awaited() {
+    return unread().isEmpty()
+        ? transfer.othersAndJoiners().stream().filter(losses::isSilent).toList()
+        : unread();
+  }
+
+  /** Returns the replicas whose owners have to accept a loss, if nothing else is awaited. */
+  List<Integer> lost() {
+    return hasReadAllWithoutMajority() && awaited().isEmpty()
+        ? losses.withUnacceptedLoss(transfer.others())
+        : List.of();
+  }
+
   void markRead(int slot) {
     readSlots.add(slot);
   }
 
-  /** Returns whether all replicas that are still to be read are unavailable or unusable. */
+  /** Returns whether a rebuild has copied all that it can reach. */
   boolean isStuck() {
-    return unread().stream()
-        .allMatch(slot -> unusableSlots.contains(slot) || sources.apply(slot).isUnavailable());
+    return unread().isEmpty()
+        ? lastPollBeforeAllRead.isPresent()
+        : unread().stream()
+            .allMatch(slot -> unusableSlots.contains(slot) || sources.apply(slot).isUnavailable());
   }
 
   private boolean isWorthWaiting(long nowNanos) {

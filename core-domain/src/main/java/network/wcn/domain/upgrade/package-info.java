@@ -8,7 +8,8 @@
  *       maps in the background, and at once for a map that a client asks for.
  * </ul>
  *
- * <p>Both can be interrupted and repeated.
+ * <p>Both can be interrupted and repeated. {@link network.wcn.domain.upgrade.GivenUpReplicas}
+ * decides which replicas of an earlier release have to be rebuilt.
  */
 @NullMarked
 package network.wcn.domain.upgrade;

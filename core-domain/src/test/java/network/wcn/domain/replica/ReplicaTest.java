@@ -80,13 +80,44 @@ class ReplicaTest {
   @Test
   void aRestartDoesNotMakeAMemberAJoiner() {
     Replica asked = CREATED.on(new ReplicaEvent.RequestReceived(7));
-    Replica restarted = Replica.saved(asked.dataPhase(), asked.missing(), asked.dropped());
+    Replica restarted =
+        Replica.saved(asked.dataPhase(), asked.missing(), Loss.Cause.EMPTY, asked.dropped());
 
     assertFalse(
         restarted
             .on(new ReplicaEvent.RequestReceived(8))
             .on(new ReplicaEvent.ReferenceDelivered())
             .hasNoMissingShards());
+  }
+
+  private static Loss.Cause causeAfter(ReplicaEvent... events) {
+    Replica replica = CREATED;
+    for (ReplicaEvent event : events) {
+      replica = replica.on(event);
+    }
+    return replica.loss().orElseThrow().cause();
+  }
+
+  @Test
+  void theLatestLossOrRestoreIsTheCause() {
+    ReplicaEvent lost = new ReplicaEvent.Lost(NOW);
+    ReplicaEvent restored = new ReplicaEvent.Restored(NOW);
+    ReplicaEvent progress = new ReplicaEvent.RebuildReported(CREATED.missing());
+    ReplicaEvent refill = new ReplicaEvent.RebuildReported(MissingShards.all(NOW + 9));
+
+    assertEquals(Loss.Cause.EMPTY, causeAfter(new ReplicaEvent.RequestReceived(7), progress));
+    assertEquals(Loss.Cause.RESTORED, causeAfter(lost, restored, progress));
+    assertEquals(Loss.Cause.LOST, causeAfter(restored, lost));
+    assertEquals(Loss.Cause.LOST, causeAfter(restored, refill));
+  }
+
+  @Test
+  void distrustAcceptsNoEarlierLoss() {
+    ReplicaEvent distrusted = new ReplicaEvent.Distrusted(NOW);
+
+    assertEquals(Loss.Cause.RESTORED, causeAfter(new ReplicaEvent.Imported(), distrusted));
+    assertEquals(Loss.Cause.LOST, causeAfter(new ReplicaEvent.Lost(NOW), distrusted));
+    assertEquals(Loss.Cause.EMPTY, causeAfter(distrusted));
   }
 
   @Test
@@ -128,7 +159,8 @@ class ReplicaTest {
   void aDatabaseThatHadNoRequestIsStillNewAfterARestart() {
     assertTrue(
         CREATED.hasSameContents(
-            Replica.saved(ReplicaPhase.NEW, CREATED.missing(), DroppedShards.NONE)));
+            Replica.saved(
+                ReplicaPhase.NEW, CREATED.missing(), Loss.Cause.EMPTY, DroppedShards.NONE)));
   }
 
   @Test

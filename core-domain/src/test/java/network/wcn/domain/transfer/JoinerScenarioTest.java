@@ -132,6 +132,7 @@ class JoinerScenarioTest {
 
   private void carryOut(MigrationEffect effect, long now) {
     switch (effect) {
+      case MigrationEffect.Poll _ -> {}
       case MigrationEffect.Check(MissingShards known) -> {
         database = database.on(new ReplicaEvent.RebuildReported(known));
         driver.missingShardsChecked(database.missing(), now);

@@ -27,12 +27,14 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ClusterViewReader;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.KeyspaceSpec;
 import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
@@ -201,6 +203,13 @@ class MigrationDriverTest {
         } else {
           driver.probeSucceeded(probe, finding);
         }
+      }
+      case MigrationEffect.Poll poll -> {
+        boolean isEmpty = poll.poll().source().stream().allMatch(probeMisses::containsKey);
+        driver.pollEnded(
+            poll,
+            TransferScheduleTest.statusWith(
+                Optional.of(new Loss(Loss.Cause.EMPTY, 0)).filter(_ -> isEmpty)));
       }
       case MigrationEffect.Copy copy -> {
         copies.add(copy);
@@ -715,6 +724,35 @@ class MigrationDriverTest {
     run(driver, 2);
 
     assertTrue(replica.acceptsClientWrites());
+  }
+
+  @Test
+  void emptyDatabasesAreNoNewNetworkIfOneOfTheirOperatorsHasHadData() {
+    MigrationDriver driver = driverOfNewNetwork();
+    OperatorEntry entry = ViewFixture.entry(3);
+    call(
+        entry.id(),
+        new ContractCall.UpdateNodeOperatorData(entry.id(), entry.data().concat(DataMark.BYTES)));
+
+    run(driver, 60);
+
+    assertEquals(SCOPE, missing.shards().and(SCOPE));
+    assertEquals(Set.of(3), driver.status(now).lost());
+    assertEquals(Phase.UNFILLED, driver.status(now).phase());
+    assertFalse(replica.acceptsClientWrites());
+  }
+
+  @Test
+  void aMigrationThatWaitsForARebuildGoesOnAfterARelease() {
+    startMigration(SIX);
+    missing = MissingShards.all(now / 1_000 + 1);
+    mostCopies = 0;
+    MigrationDriver driver = driver(2, ViewFixture.peer(2, 0));
+    run(driver, 20);
+
+    missing = missing.without(ShardSet.ALL);
+
+    assertTrue(run(driver, 5).contains("complete 1"));
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,21 +19,55 @@ import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.FailureKind;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
 import network.wcn.domain.transfer.TransferSchedule.SourceProgress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class TransferScheduleTest {
   private static final long SECOND = 1_000_000_000L;
 
+  private static final int OWN = LossSurvey.OWN;
+  private static final Map<Integer, FailureKind> TWO_INCOMPLETE =
+      Map.of(1, FailureKind.LACKS_SHARDS, 2, FailureKind.LACKS_SHARDS);
+
   private long now;
 
   /** The incomplete databases that have sent what they have. */
   private final List<Integer> parts = new ArrayList<>();
+
+  /** Why our database and the others are incomplete, by slot. The rest are complete. */
+  private final Map<Integer, Loss> losses = new HashMap<>();
+
+  private boolean hasHadData = true;
+
+  private void lose(Loss.Cause cause, int... slots) {
+    IntStream.of(slots).forEach(slot -> losses.put(slot, new Loss(cause, now)));
+  }
+
+  private void answerPolls(TransferSchedule schedule, Map<Integer, FailureKind> misses) {
+    for (LossSurvey.Poll poll : schedule.nextPolls(now)) {
+      int slot = poll.source().orElse(OWN);
+      schedule.pollEnded(
+          poll,
+          misses.get(slot) == FailureKind.FAILED
+              ? new RepairReply.Failed("away")
+              : statusWith(Optional.ofNullable(losses.get(slot))),
+          hasHadData);
+    }
+  }
+
+  static RepairReply statusWith(Optional<Loss> loss) {
+    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(loss);
+  }
 
   private static ShardTransfer transfer(int shard, OptionalInt replaced, Integer... others) {
     ShardId only = new ShardId(shard);
@@ -79,6 +114,7 @@ class TransferScheduleTest {
       for (List<Attempt> next = schedule.next(now); !next.isEmpty(); next = schedule.next(now)) {
         next.forEach(attempt -> carryOut(schedule, attempt, misses, asked));
       }
+      answerPolls(schedule, misses);
       now += SECOND;
     }
     return asked;
@@ -219,13 +255,96 @@ class TransferScheduleTest {
     assertTrue(schedule.isComplete());
   }
 
-  @Test
-  void whoLostTheirDataTogetherReadEachOther() {
+  @ParameterizedTest
+  @EnumSource(names = {"EMPTY", "LOST"})
+  void withoutACompleteMajorityAllIsCopiedAndTheOwnersAreAwaited(Loss.Cause cause) {
+    lose(cause, OWN, 1, 2);
     TransferSchedule schedule = new TransferSchedule(lost(2), 10);
-    run(schedule, 3, Map.of(1, FailureKind.LACKS_SHARDS, 2, FailureKind.LACKS_SHARDS));
+
+    runForADay(schedule, TWO_INCOMPLETE);
+
+    assertFalse(schedule.isComplete());
+    assertEquals(Set.of(1, 2), Set.copyOf(parts));
+    assertEquals(Set.of(), schedule.awaitedSlots());
+    assertEquals(Set.of(OWN, 1, 2), schedule.lostSlots());
+  }
+
+  @Test
+  void aReleaseOfAnotherReplicaMakesTheMajority() {
+    lose(Loss.Cause.LOST, OWN, 1, 2);
+    TransferSchedule schedule = new TransferSchedule(lost(2), 10);
+    run(schedule, 60, TWO_INCOMPLETE);
+
+    losses.remove(1);
+    run(schedule, 120, Map.of(2, FailureKind.LACKS_SHARDS));
 
     assertTrue(schedule.isComplete());
-    assertEquals(List.of(1, 1, 2, 2), parts.stream().sorted().toList());
+  }
+
+  @Test
+  void aRestoredDatabaseWaitsForTheLastRestoreAndThenReadsAllAgain() {
+    lose(Loss.Cause.RESTORED, OWN, 1);
+    lose(Loss.Cause.EMPTY, 2);
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+    run(schedule, 60, TWO_INCOMPLETE);
+    assertEquals(Set.of(2), schedule.lostSlots());
+    parts.clear();
+
+    lose(Loss.Cause.RESTORED, 2);
+    run(schedule, 5, TWO_INCOMPLETE);
+
+    assertTrue(schedule.isComplete());
+    assertEquals(List.of(1, 2), parts);
+  }
+
+  /** The owner may release this database instead of restoring it, and expects it to have all. */
+  @Test
+  void aWaitingDatabaseCopiesWhatIsRestoredElsewhere() {
+    lose(Loss.Cause.EMPTY, OWN, 1, 2);
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+    run(schedule, 60, TWO_INCOMPLETE);
+    parts.clear();
+
+    lose(Loss.Cause.RESTORED, 2);
+    run(schedule, 5, TWO_INCOMPLETE);
+
+    assertFalse(schedule.isComplete());
+    assertTrue(parts.contains(2));
+  }
+
+  @Test
+  void aReplicaThatLosesItsDataJustBeforeItIsReadIsNoticed() {
+    lose(Loss.Cause.RESTORED, OWN, 1, 2);
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+    run(
+        schedule,
+        60,
+        Map.of(1, FailureKind.LACKS_SHARDS, 2, FailureKind.LACKS_SHARDS, 4, FailureKind.REFUSED));
+
+    lose(Loss.Cause.EMPTY, 4);
+    now += 60 * SECOND;
+    run(schedule, 60, TWO_INCOMPLETE);
+
+    assertEquals(Set.of(4), schedule.lostSlots());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "EMPTY, false, true",
+    "EMPTY, true, false",
+    "RESTORED, true, true",
+    "LOST, false, false"
+  })
+  void aSingleMachineContinuesOnlyIfItIsNewOrRestored(
+      Loss.Cause cause, boolean isMarked, boolean continues) {
+    lose(cause, OWN);
+    hasHadData = isMarked;
+    TransferSchedule schedule =
+        TransferSchedule.ofRebuild(List.of(transfer(0, OptionalInt.empty())), 1);
+
+    run(schedule, 60);
+
+    assertEquals(continues, schedule.isComplete());
   }
 
   @Test
@@ -406,9 +525,11 @@ class TransferScheduleTest {
   }
 
   @Test
-  void threeNewDatabasesVoteAtOnceBesideTwoOfTheReferenceThatWereNeverWritten() {
+  void threeNewDatabasesVoteBesideTwoOfTheReferenceThatWereNeverWritten() {
+    hasHadData = false;
+    lose(Loss.Cause.EMPTY, OWN, 3, 4);
     TransferSchedule schedule = TransferSchedule.ofRebuild(lost(2), 10);
-    probe(schedule, 1, Map.of(1, Finding.UNWRITTEN, 2, Finding.UNWRITTEN));
+    probe(schedule, 2, Map.of(1, Finding.UNWRITTEN, 2, Finding.UNWRITTEN));
     assertTrue(schedule.isComplete());
   }
 
@@ -497,7 +618,9 @@ class TransferScheduleTest {
   }
 
   @Test
-  void aRefillEndsWhenTheLastProbeFindsOnlyALostAndEmptyDatabase() {
+  void aNewNetworkIsCompleteWhenTheLastProbeFindsOnlyAnEmptyDatabase() {
+    hasHadData = false;
+    lose(Loss.Cause.EMPTY, OWN, 1, 2, 3, 4);
     TransferSchedule schedule = TransferSchedule.ofRebuild(lost(1), 1);
     run(schedule, 1);
 

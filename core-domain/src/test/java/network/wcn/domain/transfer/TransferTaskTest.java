@@ -25,7 +25,7 @@ class TransferTaskTest {
   private final TransferSources sources = TransferSources.unprobed(List.of(WITNESSED));
 
   private TransferTask task(ShardTransfer transfer, int... unusable) {
-    TransferTask task = new TransferTask(transfer, sources::get);
+    TransferTask task = new TransferTask(transfer, sources::get, new LossSurvey());
     IntStream.of(unusable).forEach(task::markUnusable);
     return task;
   }

@@ -1,5 +1,8 @@
 package network.wcn.devnet;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +18,8 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
+import network.wcn.app.db.manifest.Manifest;
+import network.wcn.app.db.store.ReleaseRequest;
 import network.wcn.devnet.DevnetFile.NamedServer;
 
 /**
@@ -126,7 +131,7 @@ public final class Devnet {
     if (isRaft) {
       chain.deployOnVoters();
     }
-    chain.placeReplicas();
+    chain.placeReplicas(() -> releaseNewDatabases(databases));
     if (file.findIncentives()
         .filter(incentives -> incentives.rewardsAddress() == null)
         .isPresent()) {
@@ -205,6 +210,22 @@ public final class Devnet {
 
   private void awaitReady(List<ServerName> names) {
     awaitReady(names, _ -> {});
+  }
+
+  /** After a migration, nodes would take empty databases for lost ones, and serve no reads. */
+  private void releaseNewDatabases(List<ServerName> databases) {
+    awaitReady(databases);
+    DevnetFile file = network.read();
+    for (ServerName database : databases) {
+      Path data = Program.JAVA.dataOf(file.find(database).server());
+      try {
+        if (Files.exists(data.resolve(Manifest.NAME))) {
+          new ReleaseRequest(data).make();
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   private void awaitReady(List<ServerName> names, Consumer<String> progress) {

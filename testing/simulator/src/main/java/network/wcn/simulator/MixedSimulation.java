@@ -143,6 +143,7 @@ public final class MixedSimulation {
 
   /** Our empty databases must become ready, although the reference refuses to say what it holds. */
   private void startAsNewNetwork() {
+    world.chain.removeDataMarks();
     members().stream().filter(slot -> !database(slot).runsReference).forEach(this::restartEmpty);
     if (!becomesTrue(() -> !world.isRebuilding())) {
       throw new SimulationException(

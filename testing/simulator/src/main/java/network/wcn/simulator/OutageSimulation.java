@@ -1,5 +1,6 @@
 package network.wcn.simulator;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -22,7 +23,6 @@ import network.wcn.simulator.workload.History;
 import network.wcn.simulator.workload.Workload;
 import network.wcn.simulator.world.Scenario;
 import network.wcn.simulator.world.SimulatedNode;
-import network.wcn.simulator.world.SimulatedOperator;
 import network.wcn.simulator.world.SimulatedOwner;
 import network.wcn.simulator.world.World;
 
@@ -35,7 +35,8 @@ import network.wcn.simulator.world.World;
  * <ul>
  *   <li>An acknowledged write that is on a replica's disk is never reported as absent, unless
  *       operators have accepted the loss of that disk.
- *   <li>A majority with intact disks serves without help.
+ *   <li>A majority with intact disks serves without help. Without one, no read is answered until
+ *       the owners have restored or released the other replicas, and then reads resume.
  *   <li>A replica that cannot be rebuilt names the operators that it waits for.
  *   <li>The first write of a new network survives the failure of any one machine.
  * </ul>
@@ -62,6 +63,8 @@ public final class OutageSimulation {
 
   /** Long enough for rebuilds and migrations to make all the progress that they can. */
   private static final long COPY_NANOS = 240 * World.SECOND;
+
+  private static final int MAX_STATUS_TRIES = 60;
 
   private final World world;
   private final CommandWorkload commands;
@@ -110,6 +113,11 @@ public final class OutageSimulation {
   private void startEmptyAndLoseOneMachine() {
     outages.shuffledSlots().forEach(outages::switchOff);
     world.operators.forEach(operator -> operator.database.loseData(/* wipesDisk= */ true));
+    world.chain.removeDataMarks();
+    if (world.chain.view().migration().id() != 0) {
+      // A network whose first placement is completed before its first start has to be released.
+      outages.shuffledSlots().forEach(outages::forceOnline);
+    }
     workload.workFor(COPY_NANOS);
     for (int slot : outages.shuffledSlots()) {
       outages.switchOn(slot);
@@ -170,6 +178,8 @@ public final class OutageSimulation {
     }
     start(outages.shuffledSlots());
     workload.pass(COPY_NANOS);
+    readAllowingFailures();
+    restoreOrReleaseLostDatabases();
     recovery.healAndVerify(Scenario.ReadKind.RECORDS);
   }
 
@@ -240,24 +250,68 @@ public final class OutageSimulation {
     workload.pass(Recovery.SETTLING_NANOS);
   }
 
-  /** Forces online the databases that wait for machines which are off, as their nodes advise. */
+  /**
+   * Forces online the databases that wait for machines which are off or lost, as their nodes
+   * advise.
+   */
   private void acceptLoss() {
     commands.forgetKeys();
-    outages.lowerExpectationsToDisks(outages::isOn);
+    List<Integer> waiting = new ArrayList<>();
     for (int slot : outages.shuffledSlots()) {
       if (outages.isOn(slot) && outages.lacksOwnShard(slot)) {
-        SimulatedOperator operator = world.operator(slot);
-        List<Integer> awaited =
-            operator.nodes.stream().flatMap(node -> node.awaitedOperators().stream()).toList();
-        if (awaited.isEmpty() || awaited.stream().anyMatch(outages::isOn)) {
-          throw new SimulationException(
-              Guarantee.STALLED_REBUILDS_NAME_OPERATORS,
-              "operator " + slot + " is not refilled, and waits for " + awaited);
-        }
-        operator.database.forceOnline();
+        requireExplanation(slot);
+        waiting.add(slot);
       }
     }
+    outages.lowerExpectationsToDisks(outages::isOn);
+    waiting.forEach(outages::forceOnline);
     workload.pass(Recovery.SETTLING_NANOS);
     readAllowingFailures();
+  }
+
+  /** With all machines on, restores none, some or all lost databases, and releases the others. */
+  private void restoreOrReleaseLostDatabases() {
+    int restoredPercent = 50 * random.nextInt(3);
+    for (int slot : outages.shuffledSlots()) {
+      if (needsOwner(slot) && random.nextInt(100) < restoredPercent) {
+        outages.switchOff(slot);
+        outages.restore(slot);
+        commands.forgetKeys();
+        outages.lowerExpectationsToDisks(/* countsDisk= */ _ -> true);
+        outages.switchOn(slot);
+        workload.pass(random.nextBoolean() ? COPY_NANOS : random.nextLong(5 * World.SECOND));
+        readAllowingFailures();
+      }
+    }
+    workload.pass(COPY_NANOS);
+    List<Integer> waiting = outages.shuffledSlots().stream().filter(this::needsOwner).toList();
+    waiting.forEach(this::requireExplanation);
+    waiting.forEach(outages::forceOnline);
+    workload.pass(COPY_NANOS);
+  }
+
+  /** Returns whether a database that was not restored lacks a shard without a complete majority. */
+  private boolean needsOwner(int slot) {
+    return !outages.isRestored(slot) && outages.lacksShardWithoutMajority(slot);
+  }
+
+  /** Fails unless a waiting rebuild names machines that are off, or else those that lost data. */
+  private void requireExplanation(int slot) {
+    List<SimulatedNode> nodes = world.operator(slot).nodes;
+    List<Integer> awaited = List.of();
+    // A probe that breaks off hides the explanation for a moment.
+    for (int tries = 0; tries < MAX_STATUS_TRIES && outages.lacksOwnShard(slot); tries++) {
+      awaited = nodes.stream().flatMap(node -> node.awaitedOperators().stream()).toList();
+      boolean namesLoss = nodes.stream().anyMatch(node -> !node.lostOperators().isEmpty());
+      if ((namesLoss || !awaited.isEmpty()) && awaited.stream().noneMatch(outages::isOn)) {
+        return;
+      }
+      workload.pass(World.SECOND);
+    }
+    if (outages.lacksOwnShard(slot)) {
+      throw new SimulationException(
+          Guarantee.STALLED_REBUILDS_NAME_OPERATORS,
+          "operator " + slot + " is not refilled, and waits for " + awaited);
+    }
   }
 }

@@ -11,9 +11,12 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.AuthorizedClient;
+import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -89,11 +92,34 @@ public final class OperatorDataCodec {
 
   /** Returns whether {@code data} was written with this key, or empty if it has no check value. */
   Optional<Boolean> matchesKey(Bytes data) {
-    int start = data.size() - AddressCipher.CHECK_VALUE_SIZE_BYTES;
-    return start >= CHECK_TAG.size()
-            && data.slice(start - CHECK_TAG.size(), start).equals(CHECK_TAG)
-        ? Optional.of(data.slice(start, data.size()).equals(addresses.checkValue()))
+    int start = keyCheckStart(data);
+    return start < data.size()
+        ? Optional.of(
+            data.slice(start + CHECK_TAG.size(), data.size()).equals(addresses.checkValue()))
         : Optional.empty();
+  }
+
+  /** Returns where the tag of the key's check value starts, or the size of data without one. */
+  private static int keyCheckStart(Bytes data) {
+    int start = data.size() - AddressCipher.CHECK_VALUE_SIZE_BYTES - CHECK_TAG.size();
+    return start >= 0 && data.slice(start, start + CHECK_TAG.size()).equals(CHECK_TAG)
+        ? start
+        : data.size();
+  }
+
+  /** Returns {@code data} with the {@link DataMark}. The key's check value stays at the end. */
+  public static Bytes withDataMark(Bytes data) {
+    int end = keyCheckStart(data);
+    return DataMark.isIn(data)
+        ? data
+        : data.slice(0, end).concat(DataMark.BYTES).concat(data.slice(end, data.size()));
+  }
+
+  /** Returns {@code next} with the {@link DataMark} if the entry that it replaces has one. */
+  public static OperatorEntry keepingDataMark(ContractView view, OperatorEntry next) {
+    return view.entryOf(next.id()).filter(old -> DataMark.isIn(old.data())).isPresent()
+        ? new OperatorEntry(next.id(), withDataMark(next.data()))
+        : next;
   }
 
   /**

@@ -164,6 +164,7 @@ public final class RepairCodec {
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
           RepairTrailer.of(Optional.of(status.history()), status.releases(), status.missed())
+              .withLoss(status.loss())
               .write(out);
         }
         case RepairReply.Hashes hashes -> {
@@ -225,7 +226,8 @@ public final class RepairCodec {
         health,
         isCallerLeader,
         trailer.releases(),
-        trailer.missed());
+        trailer.missed(),
+        trailer.lossAt(health));
   }
 
   private static void writeLongKeys(PostcardWriter out, Map<Bytes, Long> hashes) {

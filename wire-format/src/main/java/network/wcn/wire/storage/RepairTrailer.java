@@ -8,8 +8,10 @@ import java.util.TreeMap;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.replica.Loss;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -20,9 +22,17 @@ import network.wcn.wire.postcard.PostcardWriter;
  *
  * @param fetchedSeconds one fetch time for each peer in the message's history
  * @param missed in a check-in, the reported shards and the fetched mark
+ * @param loss in a status, why the database is incomplete
+ * @param hasLossField false in a check-in, and in a status of release 0.8.0
  */
 record RepairTrailer(
-    List<Long> fetchedSeconds, Optional<ServerReleases> releases, MissedShards missed) {
+    List<Long> fetchedSeconds,
+    Optional<ServerReleases> releases,
+    MissedShards missed,
+    Optional<Loss> loss,
+    boolean hasLossField) {
+  private static final List<Loss.Cause> CAUSES = List.of(Loss.Cause.values());
+
   static RepairTrailer of(
       Optional<RepairHistory> history, Optional<ServerReleases> releases, MissedShards missed) {
     return new RepairTrailer(
@@ -31,7 +41,13 @@ record RepairTrailer(
             .map(RepairHistory.Peer::fetchedSeconds)
             .toList(),
         releases,
-        missed);
+        missed,
+        Optional.empty(),
+        /* hasLossField= */ false);
+  }
+
+  RepairTrailer withLoss(Optional<Loss> own) {
+    return new RepairTrailer(fetchedSeconds, releases, missed, own, /* hasLossField= */ true);
   }
 
   void write(PostcardWriter out) {
@@ -42,7 +58,15 @@ record RepairTrailer(
           body.list(fetchedSeconds, PostcardWriter::u64);
           body.option(releases, RepairTrailer::writeReleases);
           writeMissed(body, missed);
+          if (hasLossField) {
+            body.option(loss, RepairTrailer::writeLoss);
+          }
         });
+  }
+
+  private static void writeLoss(PostcardWriter out, Loss loss) {
+    out.variant(CAUSES.indexOf(loss.cause()));
+    out.u64(loss.sinceUnixMicros());
   }
 
   private static void writeReleases(PostcardWriter out, ServerReleases releases) {
@@ -52,15 +76,32 @@ record RepairTrailer(
 
   static RepairTrailer read(PostcardReader behindMessage) {
     return Trailer.MAIN
-        .read(
-            behindMessage,
-            body ->
-                new RepairTrailer(
-                    body.list(1, PostcardReader::u64),
-                    body.option(in ->
-                        new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease))),
-                    body.remaining() == 0 ? MissedShards.NONE : readMissed(body)))
-        .orElseGet(() -> new RepairTrailer(List.of(), Optional.empty(), MissedShards.NONE));
+        .read(behindMessage, RepairTrailer::readBody)
+        .orElseGet(() -> of(Optional.empty(), Optional.empty(), MissedShards.NONE));
+  }
+
+  private static RepairTrailer readBody(PostcardReader body) {
+    List<Long> fetchedSeconds = body.list(1, PostcardReader::u64);
+    Optional<ServerReleases> releases =
+        body.option(
+            in -> new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease)));
+    MissedShards missed = body.remaining() == 0 ? MissedShards.NONE : readMissed(body);
+    boolean hasLossField = body.remaining() > 0;
+    Optional<Loss> loss =
+        hasLossField
+            ? body.option(in -> new Loss(CAUSES.get(in.variant(CAUSES.size())), in.u64()))
+            : Optional.empty();
+    return new RepairTrailer(fetchedSeconds, releases, missed, loss, hasLossField);
+  }
+
+  /**
+   * Returns the loss of a database with this health. One that cannot name the cause counts as
+   * empty, so that the cluster view decides.
+   */
+  Optional<Loss> lossAt(DatabaseGc.Health health) {
+    return !hasLossField && health == DatabaseGc.Health.INCOMPLETE
+        ? Optional.of(new Loss(Loss.Cause.EMPTY, 0))
+        : loss;
   }
 
   static void writeMissed(PostcardWriter out, MissedShards missed) {

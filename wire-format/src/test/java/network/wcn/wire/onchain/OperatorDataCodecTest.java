@@ -16,6 +16,7 @@ import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.Labels;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.CorruptedOperator;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
@@ -79,6 +80,28 @@ class OperatorDataCodecTest {
         read.nodes().stream().map(NodeEndpoint::address).toList());
     assertEquals(new Labels("eu", "Acme"), read.labels());
     assertEquals(Optional.of(true), codec.matchesKey(stored));
+  }
+
+  @Test
+  void theDataMarkChangesNothingElseThatIsRead() {
+    JsonNode recorded = operators().findFirst().orElseThrow();
+    OperatorDataCodec codec = new OperatorDataCodec(key(recorded));
+    NodeEndpoint node = operator(recorded).nodes().getFirst();
+
+    for (Labels labels : List.of(Labels.NONE, new Labels("eu", "Acme"))) {
+      for (List<NodeEndpoint> nodes : List.of(List.of(node), List.of(node, node))) {
+        NodeOperator operator = new NodeOperator(ID, "one", nodes, List.of(), labels);
+        for (Bytes data :
+            List.of(codec.encode(operator), codec.encodeWithKeyCheck(operator, 4_096))) {
+          Bytes marked = OperatorDataCodec.withDataMark(data);
+
+          assertEquals(List.of(false, true), List.of(DataMark.isIn(data), DataMark.isIn(marked)));
+          assertEquals(operator, codec.decode(ID, marked));
+          assertEquals(codec.matchesKey(data), codec.matchesKey(marked));
+          assertEquals(marked, OperatorDataCodec.withDataMark(marked));
+        }
+      }
+    }
   }
 
   @Test

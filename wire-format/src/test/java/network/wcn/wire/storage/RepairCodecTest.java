@@ -27,6 +27,7 @@ import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.Loss;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
 
@@ -127,7 +128,17 @@ class RepairCodecTest {
     GcState state = new GcState(new GcClock(10, 11, 12), 13, 14, Optional.of(history));
     String trailer = "f757434e0105" + "0109" + "00" + "0000";
     Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
-    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + trailer);
+    Bytes reply =
+        Bytes.fromHex(
+            "fe000304"
+                + HISTORY_HEX
+                + "ac0202"
+                + "0001"
+                + "f757434e0106"
+                + "0109"
+                + "00"
+                + "0000"
+                + "00");
     Bytes file =
         Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
 
@@ -150,14 +161,32 @@ class RepairCodecTest {
             "fe000304"
                 + HISTORY_HEX
                 + "ac02020001"
-                + "f757434e010a"
+                + "f757434e010b"
                 + "0100"
                 + "01bd05"
                 + "01bc05"
-                + "0000");
+                + "0000"
+                + "00");
 
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));
+  }
+
+  @Test
+  void anIncompleteDatabaseNamesItsLossAndOneOfRelease080CountsAsEmpty() {
+    RepairReply.Status incomplete =
+        new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.INCOMPLETE, false);
+    RepairReply restored = incomplete.withLoss(Optional.of(new Loss(Loss.Cause.RESTORED, 7)));
+    String status = "fe000304" + HISTORY_HEX + "ac0202" + "0300";
+    Bytes reply = Bytes.fromHex(status + "f757434e0108" + "0100" + "00" + "0000" + "010107");
+    Bytes oldReply = Bytes.fromHex(status + "f757434e0105" + "0100" + "00" + "0000");
+
+    assertEquals(reply, RepairCodec.encodeReply(restored));
+    assertEquals(restored, RepairCodec.decodeReply(reply));
+    assertEquals(incomplete, RepairCodec.decodeReply(RepairCodec.encodeReply(incomplete)));
+    assertEquals(
+        incomplete.withLoss(Optional.of(new Loss(Loss.Cause.EMPTY, 0))),
+        RepairCodec.decodeReply(oldReply));
   }
 
   @Test
@@ -200,7 +229,15 @@ class RepairCodecTest {
             new RepairReply.Missed(missed, false, 0),
             new RepairReply.Missed(MissedShards.NONE, true, 300),
             new RepairReply.Status(
-                3, 4, HISTORY, PROGRESS, DatabaseGc.Health.OK, true, Optional.empty(), missed));
+                3,
+                4,
+                HISTORY,
+                PROGRESS,
+                DatabaseGc.Health.OK,
+                true,
+                Optional.empty(),
+                missed,
+                Optional.empty()));
 
     assertThat(requests.stream().map(RepairCodec::encodeRequest).map(RepairCodec::decodeRequest))
         .isEqualTo(requests);

@@ -11,7 +11,7 @@ import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.disk.ScratchDirectory;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.db.store.IdentityFile;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.ManifestFile;
 import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
@@ -23,6 +23,7 @@ import network.wcn.domain.maintenance.BackupPolicy;
 import network.wcn.domain.maintenance.DatabaseBackupName;
 import network.wcn.domain.maintenance.DatabaseBackupProblem;
 import network.wcn.domain.record.Retention;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.ProcessLock;
@@ -206,12 +207,31 @@ public final class Restoration {
   private void unpack(Path backup, Replacement restored, Set<Consent> consent) throws IOException {
     BackupManifest manifest = unpacking.unpack(backup, restored.stagingDirectory());
     requireSuitable(manifest, consent);
-    if (manifest.owner().isPresent() && ownerOfDatabase().isEmpty()) {
-      new IdentityFile(restored.stagingDirectory())
-          .write(DirectoryIdentity.adopted(0).withOwner(manifest.owner()));
-    }
+
     OriginFile.renewRestored(restored.stagingDirectory(), database, clock);
-    MissingShardsFile.mark(restored.stagingDirectory());
+    ManifestFile.writeSuccessor(
+        database,
+        restored.stagingDirectory(),
+        new ReplicaEvent.Restored(clock.unixMicros()),
+        clock);
+    keepOrRenewIdentity(restored, manifest.owner());
+  }
+
+  /**
+   * Replaces an identity that is missing, damaged or a copy. The server would take it for a further
+   * loss, which the owner has not accepted.
+   */
+  private void keepOrRenewIdentity(Replacement restored, Optional<DirectoryOwner> backupOwner)
+      throws IOException {
+    DirectoryIdentity old = DirectoryIdentity.adopted(0);
+    if (identityOfDatabase() instanceof IdentityFile.Content.Intact intact) {
+      old = intact.identity();
+      if (!intact.isCopy() && (old.owner().isPresent() || backupOwner.isEmpty())) {
+        return;
+      }
+    }
+    new IdentityFile(restored.stagingDirectory())
+        .write(old.forcedOnline(clock.unixSeconds()).withOwner(old.owner().or(() -> backupOwner)));
   }
 
   /**
@@ -231,13 +251,19 @@ public final class Restoration {
   }
 
   private Optional<DirectoryOwner> ownerOfDatabase() {
+    return identityOfDatabase() instanceof IdentityFile.Content.Intact intact
+        ? intact.identity().owner()
+        : Optional.empty();
+  }
+
+  private IdentityFile.Content identityOfDatabase() {
     try {
-      return new IdentityFile(database).owner();
+      return new IdentityFile(database).read();
     } catch (StoreException fault) {
       log.atWarn()
           .setCause(fault)
           .log("Could not determine which network and operator the directory belongs to");
-      return Optional.empty();
+      return new IdentityFile.Content.Absent();
     }
   }
 

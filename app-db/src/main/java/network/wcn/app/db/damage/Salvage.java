@@ -10,23 +10,24 @@ import java.util.Optional;
 import java.util.Set;
 import network.wcn.app.db.settings.StorageSettings;
 import network.wcn.app.db.store.IdentityFile;
-import network.wcn.app.db.store.MissingShardsFile;
-import network.wcn.app.db.store.ReleaseMark;
+import network.wcn.app.db.store.ManifestFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestoreTarget;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.StoreDirectory;
+import network.wcn.port.time.WallClock;
 
 /**
  * Copies the readable records of a closed, damaged database into a new one, and deletes nothing.
  *
  * <p>The new database takes the old one's place as a {@link Replacement}, so a crash or a full disk
- * leaves one of them complete. Like a restored backup, the new database is marked as incomplete,
- * because it may have lost writes. All methods throw {@link StoreException}.
+ * leaves one of them complete. The new database is marked as incomplete, because it may have lost
+ * writes. All methods throw {@link StoreException}.
  */
 public final class Salvage {
   private final StoreEngine engine;
@@ -62,15 +63,15 @@ public final class Salvage {
     });
   }
 
-  /** Replaces the database if it is damaged, and calls {@code beforeReplacing} just before. */
-  public Outcome inPlace(Runnable beforeReplacing) {
+  /** Replaces the database if it is damaged. */
+  public Outcome inPlace() {
     return locked(() -> {
       try (Replacement replacement = Replacement.ofDamaged(database, now)) {
         SalvageReport report = copyTo(replacement.stagingDirectory());
         if (!report.isDamaged()) {
           return new Outcome(report, Optional.empty(), Optional.empty());
         }
-        beforeReplacing.run();
+
         replacement.commit();
         Replacement.finishLocked(database);
         return new Outcome(
@@ -138,8 +139,9 @@ public final class Salvage {
       throw fault.kind() == StoreException.Kind.DISK_FULL ? SalvageTarget.noRoom() : fault;
     }
     FileTree.sync(reportIn(directory));
-    MissingShardsFile.mark(directory);
-    ReleaseMark.set(directory);
+    WallClock clock = () -> ChronoUnit.MICROS.between(Instant.EPOCH, now);
+    ManifestFile.writeSuccessor(
+        database, directory, new ReplicaEvent.Lost(clock.unixMicros()), clock);
     return report;
   }
 

@@ -93,7 +93,7 @@ public final class SelfRepair implements AutoCloseable {
         throw fault;
       }
       log.atError().addKeyValue("reason", fault.finding()).log("The database is corrupt");
-      if (!salvage(() -> {})) {
+      if (!salvage()) {
         throw fault;
       }
       return new RestorableStore(engine, settings.directory(), clock, health);
@@ -170,28 +170,25 @@ public final class SelfRepair implements AutoCloseable {
   }
 
   private DirectoryIdentity identity() {
-    return new IdentityFile(settings.directory()).read()
-            instanceof IdentityFile.Content.Intact intact
-        ? intact.identity()
-        : DirectoryIdentity.adopted(0);
+    return new IdentityFile(settings.directory()).identity().orElse(DirectoryIdentity.adopted(0));
   }
 
   private void repair(RestorableStore store) {
     AtomicBoolean isSalvaged = new AtomicBoolean();
-    store.reopen(DRAIN_TIMEOUT, () -> isSalvaged.set(salvage(store.missing()::markIncomplete)));
+    store.reopen(DRAIN_TIMEOUT, () -> isSalvaged.set(salvage()));
     if (isSalvaged.get()) {
       health.replaced();
     }
   }
 
   /** Runs a salvage, and returns whether it succeeded. */
-  private boolean salvage(Runnable beforeReplacing) {
+  private boolean salvage() {
     log.warn("Salvaging the readable records; the rest will be rebuilt from the other replicas");
     showStatus("salvaging the readable records");
     salvagedRows = 0;
     try {
       Salvage.Outcome outcome =
-          new Salvage(engine, settings, clock.now(), this::countRow).inPlace(beforeReplacing);
+          new Salvage(engine, settings, clock.now(), this::countRow).inPlace();
       salvages.increment();
       mayHaveDamagedFiles = true;
       lastOutcome = "it is corrupt again after a repair, so check the disk";

@@ -21,7 +21,7 @@ import network.wcn.app.db.service.request.InstanceGuard;
 import network.wcn.app.db.service.request.ReaderThreads;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
-import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.FinalizedRelease;
 import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.SwitchService;
@@ -65,7 +65,7 @@ interface DatabaseParts {
 
   Administration administration();
 
-  FinalizedFile finalized();
+  FinalizedRelease finalized();
 
   RpcTransport transport();
 

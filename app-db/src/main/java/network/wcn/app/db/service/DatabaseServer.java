@@ -36,9 +36,9 @@ import network.wcn.app.db.service.request.ReaderThreads;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.DiskSpace;
-import network.wcn.app.db.store.FinalizedFile;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.FinalizedRelease;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.SavedReplica;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.app.db.switching.CopyTarget;
@@ -46,6 +46,7 @@ import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.SwitchService;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.upgrade.GivenUpReplicas;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.rpc.Priority;
 import network.wcn.port.rpc.RpcTransport;
@@ -54,9 +55,13 @@ import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts a database server: its store, its threads, its two RPC ports and its HTTP ports. */
 public final class DatabaseServer {
+  private static final Logger log = LoggerFactory.getLogger(DatabaseServer.class);
+
   /** If no read begins for this long, the liveness check fails, so that the server is restarted. */
   private static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
@@ -68,7 +73,7 @@ public final class DatabaseServer {
   private final EngineGcTime gcTime;
   private final Ticker ticker;
   private volatile Optional<DiskSpace> space = Optional.empty();
-  private volatile Optional<MissingShardsFile> missing = Optional.empty();
+  private volatile Optional<SavedReplica> missing = Optional.empty();
 
   @Inject
   public DatabaseServer(
@@ -141,13 +146,18 @@ public final class DatabaseServer {
 
   private void openStore(DatabaseParts parts) {
     requireServable();
-    FinalizedFile finalized = parts.finalized();
+    FinalizedRelease finalized = parts.finalized();
     metrics.gauge(
         "wcn_db_finalized_release",
         () -> finalized.releases().finalized().map(Release::number).orElse(0));
     space = Optional.of(parts.store().space());
     missing = Optional.of(parts.store().missing());
     metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
+    if (GivenUpReplicas.needsRebuild(
+        parts.gc().state(), finalized.releases().finalized(), clock.unixSeconds())) {
+      log.warn("Peers of an earlier release may have given up on this database, so it is rebuilt");
+      parts.store().missing().distrustForNow();
+    }
     parts.gc().tick();
     parts.gc().exportTo(metrics);
   }

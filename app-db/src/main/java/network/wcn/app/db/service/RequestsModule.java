@@ -29,7 +29,7 @@ import network.wcn.app.db.service.request.UsageMeter;
 import network.wcn.app.db.service.transfer.BulkTransfers;
 import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
-import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.FinalizedRelease;
 import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.LiveSwitch;
@@ -105,7 +105,7 @@ final class RequestsModule {
       RestorableStore store,
       GroupCommitter committer,
       RpcTransport transport,
-      FinalizedFile finalized,
+      FinalizedRelease finalized,
       OriginFile origin,
       WallClock clock,
       Ticker ticker) {
@@ -165,7 +165,7 @@ final class RequestsModule {
       GroupCommitter committer,
       SignatureGuard signatures,
       CompletenessTracker completeness,
-      FinalizedFile finalized) {
+      FinalizedRelease finalized) {
     return new BulkTransfers(
         store,
         committer,
@@ -195,7 +195,7 @@ final class RequestsModule {
       DatabaseService storage,
       RestorableStore store,
       GcService gc,
-      FinalizedFile finalized,
+      FinalizedRelease finalized,
       GroupCommitter committer,
       SignatureGuard signatures,
       LiveSwitch live,

@@ -24,7 +24,8 @@ import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.service.transfer.RebuildListener;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.settings.StorageSettings;
-import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.FinalizedRelease;
+import network.wcn.app.db.store.ManifestFile;
 import network.wcn.app.db.store.OriginFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
@@ -105,14 +106,19 @@ abstract class StoreModule {
 
   @Provides
   @Singleton
-  static FinalizedFile finalized(Path directory) {
-    return new FinalizedFile(directory, BuildVersion.current().release());
+  static FinalizedRelease finalized(ManifestFile manifest) {
+    return new FinalizedRelease(manifest, BuildVersion.current().release());
   }
 
   @Provides
   @Singleton
   static RestorableStore store(Path directory, SelfRepair repair, Lifecycle lifecycle) {
     return lifecycle.closing("store", openStore(directory, repair::open));
+  }
+
+  @Provides
+  static ManifestFile manifest(RestorableStore store) {
+    return store.manifest();
   }
 
   @Provides

@@ -9,7 +9,6 @@ import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.replica.LossRules;
-import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.port.storage.engine.GcTime;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
@@ -61,8 +60,8 @@ final class CompactCommand implements Runnable {
     boolean wasIncomplete = store.missing().count() > 0;
     boolean mayLoseWrites =
         isClockTrusted && LossRules.compactionMayLoseWrites(saved.clock().unixSeconds(), now);
-    if (mayLoseWrites && store.missing().replica().dataPhase() != ReplicaPhase.NEW) {
-      store.missing().markIncomplete();
+    if (mayLoseWrites) {
+      store.missing().distrust();
     }
     GcFile.save(directory, state);
     cutoff = state.cutoffAt(Math.min(now, state.expiredBySeconds()), wasIncomplete);

@@ -1,12 +1,10 @@
 package network.wcn.app.db.shell;
 
-import network.wcn.app.db.store.FinalizedFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.switching.CopyException;
 import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.RemoteDatabase;
-import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.rpc.RpcTransport;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,8 +61,7 @@ final class ExportCommand extends CopyCommand {
     DatabaseAccess database = options().access();
     database.requireDatabase();
     try (RestorableStore store = open(database, "Name a running database with --from")) {
-      LiveSwitch.requireAllowed(
-          new FinalizedFile(database.directory(), ReleaseFence.OWN).isNative());
+      LiveSwitch.requireAllowed(store.manifest().get().finalized().isPresent());
       LocalDatabase source = new LocalDatabase(store, database.directory());
       source.requireComplete();
       copy(source, target);

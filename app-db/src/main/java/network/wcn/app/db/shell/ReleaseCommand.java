@@ -9,7 +9,7 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
 import network.wcn.app.base.disk.Ownership;
 import network.wcn.app.db.store.IdentityFile;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.ReleaseRequest;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.time.Deadline;
@@ -27,9 +27,10 @@ import picocli.CommandLine.Option;
     description = {
       "Forces a database to serve reads even though it may lack records.",
       "This is safe in a new network. Anywhere else, you accept the loss of the"
-          + " records that the database lacks. Use it when doctor reports that the rebuild"
-          + " is waiting for operators that will not come back; by then it has copied from"
-          + " all the others. Works whether or not the server is running."
+          + " records that the database lacks. Use it when doctor reports that replicas have"
+          + " lost data and you have no backup, or that the rebuild is waiting for operators that"
+          + " will not come back; by then it has copied from all the others. Works whether or not"
+          + " the server is running."
     })
 final class ReleaseCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -82,15 +83,16 @@ final class ReleaseCommand implements Runnable {
   }
 
   private static void askServer(Path directory) {
+    ReleaseRequest request = new ReleaseRequest(directory);
     try {
-      MissingShardsFile.requestRelease(directory);
+      request.make();
     } catch (IOException e) {
       throw StoreDirectory.failed("asking the server of " + directory, e);
     }
     Ticker ticker = Ticker.system();
     Deadline end = Deadline.after(ticker, TIMEOUT);
-    if (!end.await(ticker, POLL_INTERVAL, () -> !MissingShardsFile.isReleaseRequested(directory))) {
-      MissingShardsFile.withdrawRelease(directory);
+    if (!end.await(ticker, POLL_INTERVAL, () -> !request.isWaiting())) {
+      request.withdraw();
       throw new CommandException(
           "the process that has "
               + directory

@@ -94,7 +94,7 @@ final class SalvageCommand implements Callable<Integer> {
       return salvage.dryRun();
     }
     if (target == null) {
-      return salvage.inPlace(() -> {});
+      return salvage.inPlace();
     }
     try (Ownership _ = new Ownership(target)) {
       return salvage.into(target);
@@ -121,6 +121,8 @@ final class SalvageCommand implements Callable<Integer> {
               .orElse(
                   "Move %s away, put %s in its place, and start the server."
                       .formatted(directory, target)));
+      lines.add(
+          "It serves no reads until it is rebuilt. Without other replicas, accept the loss with wcn db release.");
     }
     return String.join("\n", lines);
   }

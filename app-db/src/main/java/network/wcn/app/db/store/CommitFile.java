@@ -8,7 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.OptionalLong;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 import network.wcn.domain.Bytes;
@@ -23,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the {@linkplain CopyableStore#commitPosition position} of the last acknowledged commit
  * outside the engine's files, in the file {@code COMMITTED}, so that {@link LossCheck} can detect
- * lost writes. Thread-safe.
+ * lost writes. It also keeps the number of the latest manifest, which reveals an older copy of
+ * that. Thread-safe.
  *
  * <p>A position is written after the engine has synced its commit, and before the commit is
  * acknowledged. So the file is never ahead of an intact engine, whenever the power fails. It is
@@ -31,13 +33,14 @@ import org.slf4j.LoggerFactory;
  * was killed, and up to a second behind after a power cut.
  *
  * <p>The file has two slots, which are overwritten in turn, so that one is always whole. A slot is
- * the format number 1 (4 bytes), the position (8 bytes) and their CRC32C, all big-endian.
+ * the manifest's number (4 bytes), the position (8 bytes) and their CRC32C, all big-endian.
+ * Releases without a manifest wrote the number 1.
  */
 final class CommitFile implements AutoCloseable {
   static final String NAME = "COMMITTED";
 
   private static final Logger log = LoggerFactory.getLogger(CommitFile.class);
-  private static final int FORMAT = 1;
+
   private static final int SLOT_BYTES = 16;
   private static final int FILE_BYTES = 2 * SLOT_BYTES;
 
@@ -54,48 +57,54 @@ final class CommitFile implements AutoCloseable {
   private long position;
 
   @GuardedBy("this")
+  private int manifestNumber;
+
+  @GuardedBy("this")
   private int nextSlot;
 
   @GuardedBy("this")
   private boolean isSynced = true;
 
+  record Content(int manifestNumber, long position) {}
+
   CommitFile(Path directory) {
     this.path = directory.resolve(NAME);
   }
 
-  static boolean existsIn(Path directory) {
-    return Files.exists(directory.resolve(NAME));
-  }
-
-  /** Returns the position in {@code directory}; nothing if the file is missing or damaged. */
-  static OptionalLong read(Path directory) throws IOException {
+  /** Returns the later slot in {@code directory}; nothing if the file is missing or damaged. */
+  static Optional<Content> read(Path directory) throws IOException {
     Path path = directory.resolve(NAME);
     if (!Files.exists(path) || Files.size(path) != FILE_BYTES) {
-      return OptionalLong.empty();
+      return Optional.empty();
     }
-    byte[] content = Files.readAllBytes(path);
+    byte[] file = Files.readAllBytes(path);
     return IntStream.of(0, SLOT_BYTES)
-        .mapToObj(at -> Arrays.copyOfRange(content, at, at + SLOT_BYTES))
-        .filter(slot -> Arrays.equals(slot, slotOf(positionIn(slot))))
-        .mapToLong(CommitFile::positionIn)
-        .max();
+        .mapToObj(at -> Arrays.copyOfRange(file, at, at + SLOT_BYTES))
+        .filter(slot -> Arrays.equals(slot, slotOf(contentOf(slot))))
+        .map(CommitFile::contentOf)
+        .max(Comparator.comparingInt(Content::manifestNumber).thenComparingLong(Content::position));
   }
 
-  private static long positionIn(byte[] slot) {
-    return ByteBuffer.wrap(slot).getLong(Integer.BYTES);
+  private static Content contentOf(byte[] slot) {
+    ByteBuffer fields = ByteBuffer.wrap(slot);
+    return new Content(fields.getInt(), fields.getLong());
   }
 
-  private static byte[] slotOf(long position) {
-    ByteBuffer slot = ByteBuffer.allocate(SLOT_BYTES).putInt(FORMAT).putLong(position);
+  private static byte[] slotOf(Content content) {
+    ByteBuffer slot =
+        ByteBuffer.allocate(SLOT_BYTES)
+            .putInt(content.manifestNumber())
+            .putLong(content.position());
     CRC32C checksum = new CRC32C();
     checksum.update(slot.array(), 0, slot.position());
     return slot.putInt((int) checksum.getValue()).array();
   }
 
-  /** Sets the position, even to a lower one. If the write fails, later calls retry it. */
-  synchronized void reset(long newPosition) {
+  /** Sets the content, even to lower numbers. If the write fails, later calls retry it. */
+  synchronized void reset(long newPosition, int newManifestNumber) {
     closeFile();
     position = newPosition;
+    manifestNumber = newManifestNumber;
     try {
       open();
     } catch (IOException e) {
@@ -109,7 +118,7 @@ final class CommitFile implements AutoCloseable {
    */
   @GuardedBy("this")
   private void open() throws IOException {
-    Bytes slot = Bytes.wrap(slotOf(position));
+    Bytes slot = Bytes.wrap(slotOf(new Content(manifestNumber, position)));
     if (!Files.isWritable(path) || Files.size(path) != FILE_BYTES) {
       FileTree.replace(path, slot.concat(slot));
     }
@@ -136,15 +145,33 @@ final class CommitFile implements AutoCloseable {
       if (file == null) {
         open();
       } else if (isNew) {
-        file.seek((long) nextSlot * SLOT_BYTES);
-        file.write(slotOf(position));
-        nextSlot = 1 - nextSlot;
-        isSynced = false;
+        writeSlot(file);
       }
     } catch (IOException e) {
       closeFile();
       throw StoreDirectory.failed("writing " + path, e);
     }
+  }
+
+  /** Records the number of a manifest that is on stable storage. A later call repeats a failure. */
+  synchronized void recordManifest(int number) {
+    manifestNumber = number;
+    try {
+      if (file != null) {
+        writeSlot(file);
+      }
+    } catch (IOException e) {
+      closeFile();
+      log.atDebug().addKeyValue("file", path).setCause(e).log("A file cannot be written yet");
+    }
+  }
+
+  @GuardedBy("this")
+  private void writeSlot(RandomAccessFile open) throws IOException {
+    open.seek((long) nextSlot * SLOT_BYTES);
+    open.write(slotOf(new Content(manifestNumber, position)));
+    nextSlot = 1 - nextSlot;
+    isSynced = false;
   }
 
   /** Syncs the file without blocking commits. Call it every second. */
@@ -161,7 +188,7 @@ final class CommitFile implements AutoCloseable {
 
   private synchronized @Nullable FileDescriptor takeUnsynced() throws IOException {
     if (file == null || !Files.exists(path)) {
-      reset(position);
+      reset(position, manifestNumber);
       return null;
     }
     boolean wasSynced = isSynced;

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /** Keeps a database's {@link GcState} in the file {@code GC} of its directory. */
 public final class GcFile {
-  private static final String NAME = "GC";
+  static final String NAME = "GC";
 
   private static final Logger log = LoggerFactory.getLogger(GcFile.class);
 
@@ -44,7 +44,7 @@ public final class GcFile {
       log.atWarn()
           .addKeyValue("file", file)
           .addKeyValue("reason", InputException.causeOf(e))
-          .log("Could not read the state of tombstone GC; the next repair recreates it");
+          .log("Could not read the state of tombstone GC");
       return Optional.empty();
     }
   }

@@ -99,7 +99,14 @@ public final class IdentityFile {
 
   /** Returns the directory's owner, if the file names one. Throws like {@link #read}. */
   public Optional<DirectoryOwner> owner() {
-    return read() instanceof Content.Intact intact ? intact.identity().owner() : Optional.empty();
+    return identity().flatMap(DirectoryIdentity::owner);
+  }
+
+  /** Returns the identity, if the file is intact. Throws like {@link #read}. */
+  public Optional<DirectoryIdentity> identity() {
+    return read() instanceof Content.Intact intact
+        ? Optional.of(intact.identity())
+        : Optional.empty();
   }
 
   /** Replaces the file durably. From now on the directory counts as the original. */

@@ -8,6 +8,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import network.wcn.app.db.manifest.Manifest;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.storage.engine.ProcessLock;
 import network.wcn.port.storage.engine.RetentionClock;
@@ -45,16 +46,13 @@ public final class Replacement implements AutoCloseable {
       List.of(
           RetentionClock.FILE,
           CommitFile.NAME,
-          LatestLoss.NAME,
-          DroppedShardsFile.NAME,
+          Manifest.NAME,
           "FORMAT.partial",
-          "MISSING.state",
           "IMPORT",
           "SWITCH");
 
   private static final String FORMAT = StoreDirectory.FORMAT_FILE;
   private static final String DATA = "db";
-  private static final String MISSING = "MISSING";
 
   private final Path database;
   private final String directorySuffix;
@@ -105,9 +103,9 @@ public final class Replacement implements AutoCloseable {
     return database.resolve(REPLACED + directorySuffix);
   }
 
-  /** Commits the replacement. The new database must be on stable storage. */
+  /** Commits the replacement. The new database and its manifest must be on stable storage. */
   public void commit() throws IOException {
-    ReleaseMark.set(stagingDirectory());
+
     move(stagingDirectory(), database.resolve(RESTORED + directorySuffix));
     FileTree.sync(database);
   }
@@ -207,12 +205,8 @@ public final class Replacement implements AutoCloseable {
    * room.
    */
   public void discardOld() throws IOException {
-    // An empty MISSING needs no space, and marks whatever a crash leaves here as incomplete.
-    Path missing = database.resolve(MISSING);
-    if (!Files.isDirectory(missing)) {
-      FileTree.sync(Files.write(missing, new byte[0]));
-      FileTree.sync(database);
-    }
+    // Whatever a crash leaves here is incomplete.
+    ManifestFile.markLost(database);
     deleteKeptDirectories(database, _ -> true);
     FileTree.remove(database.resolve(DATA));
   }

@@ -73,8 +73,12 @@ public final class RestorableStore implements CopyableStore {
     gate.runExclusively(StoreException.Kind.RESTORING, drainTimeout, () -> files.replace(restored));
   }
 
-  public MissingShardsFile missing() {
+  public SavedReplica missing() {
     return files.missing;
+  }
+
+  public ManifestFile manifest() {
+    return files.manifest;
   }
 
   public OriginFile origin() {
@@ -171,8 +175,7 @@ public final class RestorableStore implements CopyableStore {
     gate.runLocked(() -> {
       files.current().checkBackground();
       // The lock keeps this from running while the store is closed or being restored.
-      files.missing.touch();
-      files.commits.sync();
+      files.tick();
     });
   }
 

@@ -1,8 +1,15 @@
 package network.wcn.app.db.store;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import network.wcn.app.db.manifest.Manifest;
+import network.wcn.app.db.upgrade.DirectoryUpgrade;
+import network.wcn.app.db.upgrade.FirstRelease;
+import network.wcn.domain.keyspace.MissingShards;
+import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
+import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replication.reads.FieldSummaries;
 import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.backup.StoreEngine;
@@ -20,40 +27,68 @@ final class StoreFiles {
 
   private static final Logger log = LoggerFactory.getLogger(StoreFiles.class);
 
-  final MissingShardsFile missing;
+  final ManifestFile manifest;
+  final SavedReplica missing;
   final OriginFile origin;
   final CommitFile commits;
   final FieldSummaries summaries = new FieldSummaries();
 
   private final StoreEngine engine;
   private final Path directory;
+  private final WallClock clock;
   private final StoreListener listener;
   private volatile CopyableStore current;
 
   StoreFiles(StoreEngine engine, Path directory, WallClock clock, StoreListener listener) {
     this.engine = engine;
     this.directory = directory;
+    this.clock = clock;
     this.listener = listener;
     this.commits = new CommitFile(directory);
-    // Read the time of last use first, because opening the store modifies its files.
-    OptionalLong usedAt = FirstRelease.lastUseOf(directory);
-    LossCheck check = checkFiles();
-    this.current = open();
-    this.missing =
-        new MissingShardsFile(
-            directory,
-            clock,
-            usedAt.isPresent() && FirstRelease.holdsRecords(current)
-                ? usedAt
-                : OptionalLong.empty());
+    Opened opened = open();
+    this.current = opened.store();
+    this.manifest = new ManifestFile(directory, commits, opened.manifest());
+    this.missing = new SavedReplica(manifest, clock);
     this.origin = new OriginFile(directory, clock);
-    resumeAfter(check);
+    // A leftover request was meant for an earlier server process.
+    new ReleaseRequest(directory).withdraw();
+    resume(opened);
   }
 
-  private CopyableStore open() {
+  private record Opened(CopyableStore store, Manifest manifest, LossCheck check) {}
+
+  private Opened open() {
+    finishRestore();
+    LossCheck check = LossCheck.run(engine, directory, clock);
+    boolean mayBeOfFirstRelease = check.manifest().isEmpty() && Files.isDirectory(directory);
+    long usedAt = mayBeOfFirstRelease ? FirstRelease.lastUseOf(directory) : 0;
     CopyableStore store = engine.open(directory);
-    DirectoryUpgrade.run(directory, store);
-    return store;
+    DirectoryUpgrade.run(store);
+    Manifest found =
+        check
+            .manifest()
+            .orElseGet(() ->
+                FirstRelease.holdsRecords(store)
+                    ? Manifest.first(Replica.lacking(MissingShards.NONE), usedAt)
+                    : Manifest.first(Replica.created(clock.unixMicros()), clock.unixSeconds()));
+    return new Opened(store, found, check);
+  }
+
+  private void resume(Opened opened) {
+    summaries.clear();
+    origin.reload();
+    manifest.open(opened.manifest(), Math.max(opened.check().position(), current.commitPosition()));
+  }
+
+  /** Carries out a request to force the database online, and saves what is due. */
+  void tick() {
+    ReleaseRequest request = new ReleaseRequest(directory);
+    if (request.isWaiting()) {
+      missing.release();
+      request.withdraw();
+    }
+    manifest.tick(clock.unixSeconds());
+    commits.sync();
   }
 
   CopyableStore current() {
@@ -68,40 +103,35 @@ final class StoreFiles {
     }
   }
 
-  private LossCheck checkFiles() {
-    finishRestore();
-    return LossCheck.run(engine, directory);
-  }
-
-  private void resumeAfter(LossCheck check) {
-    summaries.clear();
-    origin.reload();
-    if (check.isLost()) {
-      missing.markAllMissing();
-    }
-    commits.reset(Math.max(check.position(), current.commitPosition()));
-  }
-
   void reopen(Runnable whileClosed) {
-    close(current);
+    closeStore();
     whileClosed.run();
     openAgain();
   }
 
+  /** Opens the directory, which may have lost files or been replaced while it was closed. */
   private void openAgain() {
-    LossCheck check = checkFiles();
-    current = open();
-    missing.reload();
-    resumeAfter(check);
+    Opened opened = open();
+    current = opened.store();
+    Replica found = opened.manifest().replica();
+    boolean isReplaced =
+        found.dataPhase() == ReplicaPhase.NEW
+            ? missing.replica().dataPhase() != ReplicaPhase.NEW
+            : found.missing().since() > missing.missingShards().since();
+    if (opened.check().isLost() || isReplaced) {
+      manifest.apply(new ReplicaEvent.Lost(clock.unixMicros()));
+    }
+    resume(opened);
   }
 
   void replace(Replacement restored) {
-    close(current);
+    closeStore();
     try {
       commitReplacement(restored);
-      finishRestore();
-      current = open();
-      resumeAfter(LossCheck.LOST);
+      Opened opened = open();
+      current = opened.store();
+      manifest.apply(new ReplicaEvent.Restored(clock.unixMicros()));
+      resume(opened);
     } catch (RuntimeException failure) {
       undo(restored, failure);
       throw failure;
@@ -119,6 +149,7 @@ final class StoreFiles {
 
   private void undo(Replacement restored, RuntimeException failure) {
     try {
+      manifest.close();
       restored.undo();
       openAgain();
     } catch (IOException | RuntimeException undoFailure) {
@@ -132,15 +163,17 @@ final class StoreFiles {
   }
 
   /** Closes the store. A failure is only logged, because opening the directory reports it again. */
-  private static void close(CopyableStore store) {
+  private void closeStore() {
+    manifest.close();
     try {
-      store.close();
+      current.close();
     } catch (RuntimeException e) {
       log.warn("The store was not closed cleanly", e);
     }
   }
 
   void close() {
+    manifest.close();
     try {
       current.close();
     } finally {

@@ -130,7 +130,7 @@ public final class LiveSwitch implements AutoCloseable {
     boolean isImported = reportImport();
     Optional<SwitchFile> saved = SwitchFile.readFrom(directory);
     if (saved.isPresent() && saved.get().isImport() && isImported) {
-      SwitchFile.removeFrom(directory);
+      local.removeSwitchFile();
     } else if (saved.isPresent()) {
       Session resumed = startSession(saved.get(), dialer.apply(saved.get().reference()));
       if (resumed.phase() == Phase.COPYING) {
@@ -283,7 +283,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (current.file().isImport()) {
       saveAndEnter(current.file().withPhase(Phase.PREPARED), current.reference());
     } else {
-      SwitchFile.removeFrom(directory);
+      local.removeSwitchFile();
       failure = null;
       progress = null;
       close();
@@ -376,7 +376,7 @@ public final class LiveSwitch implements AutoCloseable {
       reportImport();
       startSession(complete, copying.reference());
       copying.reference().close();
-      SwitchFile.removeFrom(directory);
+      local.removeSwitchFile();
     } else {
       local.requireComplete();
       copy.markComplete();
@@ -408,7 +408,7 @@ public final class LiveSwitch implements AutoCloseable {
       last.reference().close();
       if (last.phase() == Phase.COMPLETE && !last.file().isImport()) {
         // The operator has switched to the reference, so our records are outdated. Mark them as
-        // incomplete, or a server would serve them once the SWITCH file is removed.
+        // incomplete, so that no command takes them for a complete copy.
         local.markIncomplete();
       }
     }

@@ -1,5 +1,6 @@
 package network.wcn.app.db.switching;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.PositionRange;
+import network.wcn.port.storage.engine.StoreDirectory;
 
 /** A wcn-java database that this process has open, as the source or the target of a copy. */
 public final class LocalDatabase implements CopyTarget {
@@ -64,6 +66,14 @@ public final class LocalDatabase implements CopyTarget {
   /** Returns a number that changes whenever records may have been lost here. */
   long missingSince() {
     return store.missing().missingShards().since();
+  }
+
+  void removeSwitchFile() {
+    try {
+      store.manifest().deleteFile(SwitchFile.NAME);
+    } catch (IOException e) {
+      throw StoreDirectory.failed("removing " + directory.resolve(SwitchFile.NAME), e);
+    }
   }
 
   /** Removes all records. */

@@ -27,7 +27,7 @@ import network.wcn.port.storage.engine.StoreDirectory;
  */
 record SwitchFile(
     SwitchState state, DatabaseAddress reference, long bytesPerSecond, long missingSince) {
-  private static final String NAME = "SWITCH";
+  static final String NAME = "SWITCH";
   private static final int FORMAT = 1;
   private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -86,15 +86,6 @@ record SwitchFile(
       FileTree.replace(directory.resolve(NAME), Bytes.utf8(json + "\n"));
     } catch (IOException e) {
       throw StoreDirectory.failed("writing " + directory.resolve(NAME), e);
-    }
-  }
-
-  static void removeFrom(Path directory) {
-    try {
-      Files.deleteIfExists(directory.resolve(NAME));
-      FileTree.sync(directory);
-    } catch (IOException e) {
-      throw StoreDirectory.failed("removing " + directory.resolve(NAME), e);
     }
   }
 }

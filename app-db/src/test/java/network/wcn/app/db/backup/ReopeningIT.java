@@ -20,9 +20,9 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
-import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.SavedReplica;
 import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
@@ -123,7 +123,7 @@ class ReopeningIT {
   void aStoreWhoseDirectoryWasRemovedLacksEverythingOnceItIsOpenAgain() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory);
         RestorableStore store = heardStore(shop)) {
-      MissingShardsFile missing = store.missing();
+      SavedReplica missing = store.missing();
       assertEquals(
           ShardSet.EMPTY,
           missing.merge(missing.merge(MissingShards.NONE).without(ShardSet.ALL)).shards());
@@ -141,7 +141,7 @@ class ReopeningIT {
   @Test
   void aStoreThatWasClosedForOverADayLacksNothingOnceItIsOpenAgain() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
-      MissingShardsFile missing = shop.store.missing();
+      SavedReplica missing = shop.store.missing();
       MissingShards _ = missing.merge(missing.merge(MissingShards.NONE).without(ShardSet.ALL));
       shop.engine.failNextOpening();
       assertEquals(StoreException.Kind.IO, faultOf(() -> shop.store.reopen(DRAIN)));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import network.wcn.app.db.store.FinalizedFile;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
@@ -53,7 +52,8 @@ class FinalizedReplicaIT {
 
   @Test
   void itKnowsTheFinalizedRelease() {
-    assertThat(new FinalizedFile(directory, new Release(0, 8, 0)).releases().finalized())
-        .contains(new Release(0, 7, 0));
+    try (RestorableStore store = open()) {
+      assertThat(store.manifest().get().finalized()).contains(new Release(0, 7, 0));
+    }
   }
 }

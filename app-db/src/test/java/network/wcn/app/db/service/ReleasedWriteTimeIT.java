@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import network.wcn.app.db.formats.FormatFixtures;
 import network.wcn.app.db.service.request.FutureVersionCheck;
+import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.StoreListener;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
@@ -18,10 +20,11 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.harness.Extended;
-import network.wcn.port.backup.CopyableStore;
 import network.wcn.port.metrics.Metrics;
-import org.junit.jupiter.api.Test;
+import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads the file {@code CLOCK.written} in a database directory of release 0.6.0. */
 @Extended
@@ -41,22 +44,26 @@ class ReleasedWriteTimeIT {
 
   @TempDir Path directory;
 
-  private StorageResponse responseAfterStart(CopyableStore store) {
-    return new FutureVersionCheck(
-            store, directory, () -> MINUTE_BEFORE_LATEST_WRITE * 1_000_000, Metrics.none())
-        .responseTo(new ReplicaRequest.Write(WRITE, /* allowsLongLifetime= */ false), DONE);
+  private StorageResponse responseAfterStart() {
+    WallClock clock = () -> MINUTE_BEFORE_LATEST_WRITE * 1_000_000;
+    try (RestorableStore store =
+        new RestorableStore(
+            FormatFixtures.engines().getFirst(), directory, clock, StoreListener.NONE)) {
+      return new FutureVersionCheck(store, store.manifest()::noteAction, clock, Metrics.none())
+          .responseTo(new ReplicaRequest.Write(WRITE, /* allowsLongLifetime= */ false), DONE);
+    }
   }
 
-  @Test
-  void onlyTheFileShowsThatTheClockWasSetBack() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void onlyTheFileShowsThatTheClockWasSetBack(boolean hasFile) throws IOException {
     FormatFixtures.unpack("rocksdb-2.killed-e9388e0b4.zip", directory);
-
-    try (CopyableStore store = FormatFixtures.engines().getFirst().open(directory)) {
-      assertEquals(StorageResponse.of(FutureVersions.REFUSAL), responseAfterStart(store));
-
+    if (!hasFile) {
       Files.delete(directory.resolve("CLOCK.written"));
-
-      assertEquals(DONE, responseAfterStart(store));
     }
+    StorageResponse expected = hasFile ? StorageResponse.of(FutureVersions.REFUSAL) : DONE;
+
+    assertEquals(expected, responseAfterStart());
+    assertEquals(expected, responseAfterStart(), "from the manifest");
   }
 }

@@ -23,6 +23,7 @@ import network.wcn.app.db.backup.SizedDisk;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.app.db.switching.Checkpoint;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.replica.Loss;
 import network.wcn.harness.Extended;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,15 +104,7 @@ class RecoveryIT {
         damage(
             "directories in place of files",
             at -> {
-              for (String name :
-                  List.of(
-                      "FORMAT",
-                      "LOCK",
-                      "CLOCK",
-                      "COMMITTED",
-                      "MISSING",
-                      "MISSING.since",
-                      "MISSING.state")) {
+              for (String name : List.of("FORMAT", "LOCK", "CLOCK", "COMMITTED", "MANIFEST")) {
                 Files.createDirectories(removed(at.resolve(name)).resolve("garbage"));
               }
             }),
@@ -142,6 +135,8 @@ class RecoveryIT {
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertEquals("old", shop.valueOf(3));
       assertEquals(ShardId.COUNT, shop.store.missing().count());
+      assertEquals(
+          Loss.Cause.RESTORED, shop.store.missing().replica().loss().orElseThrow().cause());
     }
   }
 

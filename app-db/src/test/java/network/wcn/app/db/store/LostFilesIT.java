@@ -5,7 +5,6 @@ import static network.wcn.app.db.store.UsedDirectory.Outcome.VOTES_WITHOUT_A_WRI
 import static network.wcn.app.db.store.UsedDirectory.Outcome.VOTES_WITH_ALL_WRITES;
 import static network.wcn.app.db.store.UsedDirectory.Outcome.WAITS_FOR_REFILL;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,14 +15,15 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import network.wcn.adapter.rocksdb.RocksSettings;
+import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.replica.Loss;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
@@ -94,12 +94,12 @@ class LostFilesIT {
       Path stopped = database.snapshot();
 
       for (FileFault fault : FileFault.allOf(stopped, List.of(complete))) {
-        if (fault.file().matches("MISSING.*|COMMITTED")) {
+        if (fault.file().matches("MANIFEST|COMMITTED")) {
           assertEquals(
               WAITS_FOR_REFILL, database.outcomeOf(fault.inCopyOf(stopped)), fault.toString());
         }
       }
-      for (String name : List.of("MISSING", "MISSING.state", "MISSING.since")) {
+      for (String name : List.of("MANIFEST", "COMMITTED")) {
         Files.delete(stopped.resolve(name));
       }
       assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
@@ -172,7 +172,7 @@ class LostFilesIT {
       Files.write(UsedDirectory.logsIn(stopped).getFirst(), new byte[0]);
       var engine = UsedDirectory.engine("rocksdb", RocksSettings.WalRecovery.REFUSE);
 
-      assertTrue(LossCheck.run(engine, stopped).isLost());
+      assertTrue(LossCheck.run(engine, stopped, UsedDirectory.CLOCK).isLost());
       engine.open(stopped).close();
 
       assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
@@ -207,10 +207,10 @@ class LostFilesIT {
       Path withoutCommitted = database.snapshot();
       database.restart();
       database.writeRecord(10);
-      Files.copy(
-          database.path.resolve("COMMITTED"),
-          older.resolve("COMMITTED"),
-          StandardCopyOption.REPLACE_EXISTING);
+      for (String name : List.of("COMMITTED", "MANIFEST")) {
+        Files.copy(
+            database.path.resolve(name), older.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+      }
       Files.delete(withoutCommitted.resolve("COMMITTED"));
 
       assertEquals(WAITS_FOR_REFILL, database.outcomeOf(older));
@@ -228,7 +228,7 @@ class LostFilesIT {
       byte[] committed = Files.readAllBytes(earlier.getLast().resolve("COMMITTED"));
       committed[9] ^= 1;
       Files.write(stopped.resolve("COMMITTED"), committed);
-      Files.write(stopped.resolve("MISSING.partial"), new byte[100]);
+      Files.write(stopped.resolve("MANIFEST.partial"), new byte[100]);
       if (engine.equals("rocksdb")) {
         Files.write(
             UsedDirectory.logsIn(stopped).getLast(), new byte[5_000], StandardOpenOption.APPEND);
@@ -276,50 +276,56 @@ class LostFilesIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"rocksdb", "lmdb"})
-  void aDirectoryOfAnEarlierReleaseVotesAndIsCheckedFromThenOn(String engine) throws IOException {
-    try (UsedDirectory database = new UsedDirectory(parent, engine)) {
-      List<Path> _ = use(database);
-      Path earlier = database.snapshot();
-      Files.delete(earlier.resolve("COMMITTED"));
-      Files.delete(earlier.resolve("MISSING.since"));
-
-      try (RestorableStore store = database.open(earlier)) {
-        store.checkBackground();
+  @ValueSource(strings = {"COMMITTED", "GC", "IDENTITY.json", "IMPORT", "MANIFEST", "SWITCH"})
+  void noSafeguardVanishesSilently(String name) throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "lmdb")) {
+      GcFile.save(database.path, GcState.lastUsedAt(TestDatabase.NOON));
+      for (String other : List.of("IDENTITY.json", "IMPORT", "SWITCH")) {
+        Files.createFile(database.path.resolve(other));
       }
+      database.store().checkBackground();
+      Path stopped = database.snapshot();
+      Path damaged = new FileFault(name, Optional.empty()).inCopyOf(stopped);
 
-      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(earlier));
-      Files.delete(earlier.resolve("COMMITTED"));
-      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(earlier));
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(stopped));
+      try (RestorableStore store = database.open(damaged)) {
+        assertEquals(Loss.Cause.LOST, store.missing().replica().loss().orElseThrow().cause());
+        store.missing().release();
+      }
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(damaged));
     }
   }
 
   @Test
-  void anOlderStateDoesNotMakeAUsedDatabaseNewAgain() throws IOException {
-    Path directory = parent.resolve("joiner");
-    var engine = UsedDirectory.engine("lmdb", RocksSettings.WalRecovery.REFUSE);
-    try (var store =
-        new RestorableStore(engine, directory, UsedDirectory.CLOCK, StoreListener.NONE)) {
-      store.missing().noteRequest(1);
-    }
-    Files.writeString(directory.resolve("MISSING.state"), "NEW\n");
+  void aFileThatTheDatabaseHasDeletedIsNotMissed() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "lmdb")) {
+      Files.createFile(database.path.resolve("SWITCH"));
+      database.store().checkBackground();
 
-    try (var store =
-        new RestorableStore(engine, directory, UsedDirectory.CLOCK, StoreListener.NONE)) {
-      store.missing().noteReferenceTransfer();
-      assertFalse(store.missing().replica().hasNoMissingShards());
+      database.store().manifest().deleteFile("SWITCH");
+
+      assertEquals(VOTES_WITH_ALL_WRITES, database.outcomeOf(database.snapshot()));
     }
   }
 
   @Test
-  void filesOfFormatOneAreRead() throws IOException {
-    Files.write(
-        parent.resolve("COMMITTED"),
-        HexFormat.of()
-            .parseHex("0000000100000000000000070b9407fe00000001000000000000000855873bda"));
-    Files.writeString(parent.resolve("MISSING.since"), "1 1758196800000000 used\n");
+  void aLossIsRememberedIfNoManifestCanBeSavedAfterIt() throws IOException {
+    try (UsedDirectory database = new UsedDirectory(parent, "lmdb")) {
+      Path stopped = database.snapshot();
+      Files.delete(stopped.resolve("COMMITTED"));
+      var engine = UsedDirectory.engine("lmdb", RocksSettings.WalRecovery.REFUSE);
+      assertTrue(LossCheck.run(engine, stopped, UsedDirectory.CLOCK).isLost());
+      Files.createDirectories(stopped.resolve("MANIFEST.partial/in the way"));
 
-    assertEquals(OptionalLong.of(8), CommitFile.read(parent));
-    assertEquals(Optional.of(new LatestLoss(1_758_196_800_000_000L, false)), LatestLoss.in(parent));
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
+      assertEquals(WAITS_FOR_REFILL, database.outcomeOf(stopped));
+    }
+  }
+
+  @Test
+  void theCommitPositionOfRelease040IsRead() throws IOException {
+    assertEquals(
+        Optional.of(new CommitFile.Content(1, 171_798_699_041L)),
+        CommitFile.read(Path.of("src/test/resources/formats/files-218232fd")));
   }
 }

@@ -28,6 +28,7 @@ import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.DatabaseProcess;
 import network.wcn.app.db.Main;
+import network.wcn.app.db.manifest.Manifest;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.wiring.CommandTransport;
 import network.wcn.domain.Bytes;
@@ -249,7 +250,11 @@ class SwitchingCommandsIT {
         new RepairRequest.CheckIn(1, true, 0, Optional.empty(), RepairProgress.NONE)
             .withReleases(releases);
     Bytes _ = call(database, StorageMethod.REPAIR_DATABASE, RepairCodec.encodeRequest(checkIn));
-    await().until(() -> Files.exists(data().resolve("FINALIZED")));
+    await()
+        .until(() ->
+            Manifest.decode(Bytes.wrap(Files.readAllBytes(data().resolve(Manifest.NAME))))
+                .flatMap(Manifest::finalized)
+                .isPresent());
   }
 
   private void assertRefusedAsFinalized(String... words) {

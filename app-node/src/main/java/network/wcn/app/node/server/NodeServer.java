@@ -17,6 +17,7 @@ import network.wcn.app.node.service.instance.DatabaseGateKeeper;
 import network.wcn.app.node.service.instance.ListedAddressGuard;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.ClusterTracker;
+import network.wcn.app.node.service.membership.DataMarker;
 import network.wcn.app.node.service.membership.DisputedNodes;
 import network.wcn.app.node.service.release.OldPeerFence;
 import network.wcn.app.node.service.repair.RepairPage;
@@ -111,6 +112,15 @@ public final class NodeServer {
     migration.start();
     new RebuildWaitGauges(parts.tracker(), () -> migration.progress().status().awaited(), metrics)
         .start(parts.timer());
+    if (parts.contract().signer().isPresent()) {
+      DataMarker marker =
+          new DataMarker(
+              parts.contract(),
+              () -> parts.tracker().view().contract(),
+              () -> migration.progress().status().missing() == 0);
+      parts.tracker().follow((view, _) -> marker.follow(view.contract()));
+      marker.start(parts.timer());
+    }
     parts.maintenance().start(parts.timer());
     parts.mapPurger().start();
     parts.mapConverter().start();

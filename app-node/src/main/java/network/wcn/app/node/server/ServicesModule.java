@@ -35,6 +35,7 @@ import network.wcn.app.node.service.transfer.DataRelay;
 import network.wcn.app.node.service.transfer.MapConverter;
 import network.wcn.app.node.service.transfer.MigrationService;
 import network.wcn.app.node.service.transfer.TransferTimeouts;
+import network.wcn.app.node.service.upgrade.GivenUpPeerFence;
 import network.wcn.app.node.settings.NodeSettings;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -145,6 +146,7 @@ abstract class ServicesModule {
   @Singleton
   static RepairService repair(
       MigrationService migration,
+      RpcTransport transport,
       ReleaseMonitor releases,
       PrometheusMetrics metrics,
       WallClock clock,
@@ -157,6 +159,7 @@ abstract class ServicesModule {
       NearestReads nearestReads,
       MissedWriteExchange missedWrites,
       CoordinatorService coordinator) {
+    GivenUpPeerFence fence = new GivenUpPeerFence(transport);
     return lifecycle.closing(
         "repair",
         new RepairService(
@@ -165,7 +168,10 @@ abstract class ServicesModule {
             database.bulk(),
             missedWrites,
             coordinator::startRepair,
-            database.hints()::onCheckIn,
+            reply -> {
+              database.hints().onCheckIn(reply);
+              fence.follow(tracker.view(), reply);
+            },
             nearestReads::setLease,
             releases::releases,
             migration::viewEvidence,

@@ -3,6 +3,7 @@ package network.wcn.cli.admin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +17,12 @@ import network.wcn.cli.wiring.VoterAccess;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.port.cluster.AccountSigner;
 import network.wcn.wire.MalformedMessageException;
+import network.wcn.wire.onchain.OperatorDataCodec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -59,10 +63,26 @@ final class ImportCommand implements Runnable {
     preview.put("newer_nodes", warnOfNewerNodes(backup.view()));
     if (contract.previewAndConfirm(text, preview, false)) {
       try (RaftDeployment deployment = voters.deployment()) {
-        deployment.restore(backup);
+        deployment.restore(new ViewBackup(backup.network(), withDataMarks(backup.view())));
       }
       contract.finish(preview, "done", "Done.");
     }
+  }
+
+  /** The file may be older than the network's first write, so the marks in it prove nothing. */
+  private static ContractView withDataMarks(ContractView view) {
+    List<Optional<OperatorEntry>> slots = new ArrayList<>(view.operatorSlots());
+    for (int slot = 0; slot < slots.size(); slot++) {
+      if (DataMark.isDue(view, slot)) {
+        slots.set(
+            slot,
+            slots
+                .get(slot)
+                .map(entry ->
+                    new OperatorEntry(entry.id(), OperatorDataCodec.withDataMark(entry.data()))));
+      }
+    }
+    return view.withOperatorSlots(slots);
   }
 
   /** Queries the nodes that {@code view} lists, and returns those that have a newer view. */

@@ -16,6 +16,7 @@ import network.wcn.adapter.evm.EvmClusterContract;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.NotDoneException;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractRefusal;
@@ -28,6 +29,7 @@ import network.wcn.port.cluster.CallReceipt;
 import network.wcn.port.cluster.ChainException;
 import network.wcn.port.cluster.ClusterContract;
 import network.wcn.port.cluster.ContractRefusedException;
+import network.wcn.wire.onchain.OperatorDataCodec;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -143,17 +145,14 @@ public final class ChangeOptions extends ContractOptions {
                   view -> List.of(view.settings(), view.keyspaces())));
       case ContractCall.UpdateNodeOperatorData(var id, _) ->
           contract.submit(
-              call,
-              requiringSame(session.view(), "the operator's data", view -> entryOf(view, id)));
+              call, requiringSame(session.view(), "the operator's data", view -> dataOf(view, id)));
       default -> contract.submit(call);
     };
   }
 
-  private static Optional<OperatorEntry> entryOf(ContractView view, OperatorId id) {
-    return view.operatorSlots().stream()
-        .flatMap(Optional::stream)
-        .filter(entry -> entry.id().equals(id))
-        .findFirst();
+  /** A node may add its data mark at any time. That is no edit, and the node would add it again. */
+  private static Optional<Bytes> dataOf(ContractView view, OperatorId id) {
+    return view.entryOf(id).map(entry -> OperatorDataCodec.withDataMark(entry.data()));
   }
 
   private static Consumer<ContractView> requiringSame(

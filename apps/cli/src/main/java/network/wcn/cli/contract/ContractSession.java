@@ -12,6 +12,7 @@ import java.util.Set;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Printable;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -189,15 +190,16 @@ public final class ContractSession {
     if (!isKeyConfirmed()) {
       // Omit the key check value: it would confirm the key to later readers even if the
       // key is wrong.
-      return options
-          .output()
-          .checked(() -> new OperatorEntry(operator.id(), codec.encode(operator)));
+      return options.output().checked(() -> entry(operator, codec.encode(operator)));
     }
     int maxSizeBytes = view().settings().maxOperatorDataBytes();
     return options
         .output()
-        .checked(() ->
-            new OperatorEntry(operator.id(), codec.encodeWithKeyCheck(operator, maxSizeBytes)));
+        .checked(() -> entry(operator, codec.encodeWithKeyCheck(operator, maxSizeBytes)));
+  }
+
+  private OperatorEntry entry(NodeOperator operator, Bytes data) {
+    return OperatorDataCodec.keepingDataMark(view(), new OperatorEntry(operator.id(), data));
   }
 
   /**
@@ -209,7 +211,7 @@ public final class ContractSession {
   public ContractCall updateCall(NodeOperator changed) {
     OperatorEntry newEntry = encodeEntry(changed);
     OperatorEntry withoutKeyCheck =
-        new OperatorEntry(changed.id(), new OperatorDataCodec(clusterKey()).encode(changed));
+        entry(changed, new OperatorDataCodec(clusterKey()).encode(changed));
     boolean isStored = view().operatorSlots().contains(Optional.of(withoutKeyCheck));
     return new ContractCall.UpdateNodeOperatorData(
         changed.id(), (isStored ? withoutKeyCheck : newEntry).data());

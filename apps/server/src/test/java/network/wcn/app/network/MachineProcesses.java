@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,6 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
 import org.awaitility.core.ConditionFactory;
@@ -126,6 +130,20 @@ final class MachineProcesses implements AutoCloseable {
         .until(
             () -> Commands.wcn("network status --dir %s", directory),
             result -> result.status() == 0);
+  }
+
+  /** Waits until the view remembers that every machine has had data. */
+  void awaitDataMarks() {
+    Path view = directory.resolve("owner/view");
+    awaitWhileRunning()
+        .until(() ->
+            Commands.wcn("network pull --dir %s", directory).status() == 0
+                && ViewBackup.decode(Bytes.wrap(Files.readAllBytes(view)))
+                    .view()
+                    .operatorSlots()
+                    .stream()
+                    .flatMap(Optional::stream)
+                    .allMatch(entry -> DataMark.isIn(entry.data())));
   }
 
   /** Waits until {@code wcn network status} says that. */

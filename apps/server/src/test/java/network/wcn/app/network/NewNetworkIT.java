@@ -23,12 +23,14 @@ import network.wcn.app.base.environment.ConfigurationException;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.peer.NodeAddresses;
+import network.wcn.app.db.manifest.Manifest;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
 import network.wcn.client.WcnClient;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
@@ -117,7 +119,12 @@ class NewNetworkIT {
     assertEquals(
         release, machines.network("status --json").json().path("finalized_release").asText());
     assertTrue(machines.network("finalize").done().contains(release + " is finalized already"));
-    await().until(() -> Files.exists(directory.resolve("127.0.0.1/data/db/FINALIZED")));
+    Path manifest = directory.resolve("127.0.0.1/data/db/MANIFEST");
+    await()
+        .until(() ->
+            Manifest.decode(Bytes.wrap(Files.readAllBytes(manifest)))
+                .flatMap(Manifest::finalized)
+                .isPresent());
   }
 
   @Test

@@ -30,13 +30,13 @@ final class CombinedBugs {
               "oldFilesWithoutACommitPositionAreTrusted",
               78,
               "LossRules",
-              "committed.isEmpty() && hasMarkerFile",
+              "committedNumber.isEmpty() && listsCommitFile",
               "false"),
           bug(
-              "anOldListOfMissingShardsHidesALoss",
+              "anOldManifestHidesALoss",
               114,
               "LossRules",
-              "latestLossUnixMicros > saved.missing().since()",
+              "number < committedNumber.orElse(number)",
               "false"),
           bug(
               "aQuotaRefusesToRenewALock",

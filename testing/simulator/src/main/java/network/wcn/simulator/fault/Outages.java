@@ -3,6 +3,7 @@ package network.wcn.simulator.fault;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +44,9 @@ public final class Outages {
 
   /** Whether operators run {@code wcn db compact --trust-clock} after a downtime. */
   private final boolean compactsFirst;
+
+  /** The operators whose latest loss of data was a restore. */
+  private final Set<Integer> restoredSlots = new HashSet<>();
 
   /** What a machine finds on its disk when it starts again. */
   private enum Disk {
@@ -116,11 +120,51 @@ public final class Outages {
           random.nextInt(100) < changedPercent ? Disk.values()[random.nextInt(1, 4)] : Disk.INTACT;
       switch (disk) {
         case INTACT -> {}
-        case EMPTY -> database(slot).loseData(/* wipesDisk= */ true);
-        case COPIED -> database(slot).loseData(/* wipesDisk= */ false);
-        case RESTORED -> database(slot).restore(Objects.requireNonNull(backups.get(slot)));
+        case EMPTY, COPIED -> {
+          database(slot).loseData(/* wipesDisk= */ disk == Disk.EMPTY);
+          restoredSlots.remove(slot);
+        }
+        case RESTORED -> restore(slot);
       }
     }
+    forbidReadsOfLostShards();
+  }
+
+  /** Restores the latest backup of a machine that is off. */
+  public void restore(int slot) {
+    world.trace(() -> "operator " + slot + " is restored");
+    database(slot).restore(Objects.requireNonNull(backups.get(slot)));
+    restoredSlots.add(slot);
+    forbidReadsOfLostShards();
+  }
+
+  public void forceOnline(int slot) {
+    world.trace(() -> "operator " + slot + " is forced online");
+    database(slot).forceOnline();
+    forbidReadsOfLostShards();
+  }
+
+  /**
+   * Forbids reads of the shards that have no complete majority, and a replica whose owner has not
+   * accepted its loss. During a migration, the new replicas may have the shard.
+   */
+  private void forbidReadsOfLostShards() {
+    ContractMigration migration = world.chain.view().migration();
+    Keyspace current = world.chain.keyspacesInUse().getFirst();
+    ShardSet lost =
+        SimulatedKeys.scope(world.settings)
+            .filter(shard ->
+                !isCurrentMajority(shard, slot -> !lacks(slot, shard))
+                    && current.replicas(shard).slots().stream()
+                        .anyMatch(slot -> lacks(slot, shard) && !isRestored(slot)));
+    history.forbidReads(shard ->
+        lost.contains(shard)
+            && !migration.isRunning()
+            && world.chain.view().migration().equals(migration));
+  }
+
+  public boolean isRestored(int slot) {
+    return restoredSlots.contains(slot);
   }
 
   /**
@@ -229,6 +273,19 @@ public final class Outages {
         .lacksAnyOf(
             SimulatedKeys.scope(world.settings)
                 .filter(shard -> current.replicas(shard).contains(slot)));
+  }
+
+  /** Returns whether the operator lacks a shard that no majority of its replicas has. */
+  public boolean lacksShardWithoutMajority(int slot) {
+    return SimulatedKeys.shards(world.settings).stream()
+        .anyMatch(shard ->
+            replicaSets(shard).getFirst().contains(slot)
+                && lacks(slot, shard)
+                && !isCurrentMajority(shard, other -> !lacks(other, shard)));
+  }
+
+  private boolean lacks(int slot, ShardId shard) {
+    return database(slot).replica().missing().shards().contains(shard);
   }
 
   public boolean isOn(int slot) {

@@ -24,6 +24,8 @@ public enum Guarantee {
   DELETES_FREE_SPACE("deleted and expired records free their space"),
   STATUS_IS_TRUE("a replica that reports having caught up has the writes that it missed"),
   QUOTAS_ADMIT_BY_EFFECT("a client over its quota can delete records and change their TTLs"),
+  KNOWN_LOSS_STOPS_READS(
+      "without a complete majority, no read is answered until the owners accept the loss"),
   MAJORITY_SERVES("a majority with intact disks serves without help"),
   STALLED_REBUILDS_NAME_OPERATORS("a refill that cannot end names the operators that it waits for"),
   PARTITIONS_ARE_BYPASSED("a node serves while another operator can forward its calls"),

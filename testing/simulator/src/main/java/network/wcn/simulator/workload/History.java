@@ -47,6 +47,8 @@ public final class History {
 
   private final Map<RecordKey, RecordHistory> byKey = new TreeMap<>(RecordOrder.INSTANCE);
 
+  private Predicate<ShardId> isShardLost = _ -> false;
+
   public History(Scenario scenario) {
     this.isMixed = scenario.isMixed();
     this.clockErrorSeconds = scenario.hasWrongClocks() ? Retention.LEEWAY_SECONDS : 1;
@@ -121,6 +123,18 @@ public final class History {
   /** Returns the oldest state of {@code key} that a read which begins now may return. */
   public Optional<StoredRecord> known(RecordKey key) {
     return isStrict(key) ? historyOf(key).known() : Optional.empty();
+  }
+
+  /** Sets the shards in which no read may be answered, because too many replicas have lost them. */
+  public void forbidReads(Predicate<ShardId> isLost) {
+    isShardLost = isLost;
+  }
+
+  /** Fails if {@code answered} is a read of a lost shard. */
+  void checkReadable(Operation answered) {
+    if (answered instanceof Operation.Read && isShardLost.test(ShardId.of(answered.key()))) {
+      throw new SimulationException(Guarantee.KNOWN_LOSS_STOPS_READS, answered + " was answered");
+    }
   }
 
   /** Returns whether any write was acknowledged or read. */

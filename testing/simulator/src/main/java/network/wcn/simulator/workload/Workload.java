@@ -227,6 +227,7 @@ public final class Workload {
             case ClientResult.GivenUp _ -> failed++;
             case ClientResult.Answered(var answer) -> {
               answered++;
+              history.checkReadable(operation);
               expectation.check(answer, world.clocks.unixSeconds());
             }
           }

@@ -1,11 +1,10 @@
 package network.wcn.simulator.world;
 
-import java.util.OptionalLong;
-import network.wcn.domain.keyspace.MissingShards;
+import java.util.OptionalInt;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.LossRules;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
-import network.wcn.domain.replica.ReplicaPhase;
 
 /**
  * What has happened to the files of a stopped database. Nobody tells it: {@link LossRules} must
@@ -17,8 +16,8 @@ public enum FileDamage {
   OLD_RECORDS,
   /** The same, and the file with the commit position is gone, so that they do not look old. */
   OLD_RECORDS_WITHOUT_POSITION,
-  /** The list of missing shards was replaced by an older copy. */
-  OLD_MISSING_SHARDS;
+  /** The manifest was replaced by an older copy. */
+  OLD_MANIFEST;
 
   public boolean replacesRecords() {
     return this == OLD_RECORDS || this == OLD_RECORDS_WITHOUT_POSITION;
@@ -27,23 +26,25 @@ public enum FileDamage {
   /**
    * Returns the state in which a database starts.
    *
-   * @param latest its state when it stopped, which the marker files attest
+   * @param latest its state when it stopped, which the file with the commit position attests
    * @param older its state when the copies were made
    */
   Replica reopen(Replica latest, Replica older, long nowUnixMicros) {
-    Replica listed = this == OLD_MISSING_SHARDS ? older : latest;
-    Replica saved = Replica.saved(listed.dataPhase(), listed.missing(), latest.dropped());
+    Replica listed = this == OLD_MANIFEST ? older : latest;
+    Replica saved =
+        Replica.saved(
+            listed.dataPhase(),
+            listed.missing(),
+            listed.loss().map(Loss::cause).orElse(Loss.Cause.LOST),
+            listed.dropped());
     LossRules.Finding finding =
-        LossRules.checkEngineFiles(
-            /* isEngineBehind= */ this == OLD_RECORDS,
-            this == OLD_RECORDS_WITHOUT_POSITION ? OptionalLong.empty() : OptionalLong.of(1),
-            /* hasMarkerFile= */ true);
-    long latestLoss = latest.missing().since();
-    boolean isIntact =
-        finding == LossRules.Finding.INTACT
-            && !LossRules.isOutdated(saved, latestLoss, latest.dataPhase() == ReplicaPhase.NEW);
-    return isIntact
+        LossRules.checkManifest(
+            /* number= */ this == OLD_MANIFEST ? 1 : 2,
+            /* listsCommitFile= */ true,
+            this == OLD_RECORDS_WITHOUT_POSITION ? OptionalInt.empty() : OptionalInt.of(2));
+    // The engine itself notices that its files end before the commit position.
+    return finding == LossRules.Finding.INTACT && this != OLD_RECORDS
         ? saved
-        : Replica.lacking(MissingShards.all(latestLoss)).on(new ReplicaEvent.Lost(nowUnixMicros));
+        : saved.on(new ReplicaEvent.Lost(nowUnixMicros));
   }
 }

@@ -30,6 +30,7 @@ import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractEvent;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.Genesis;
 import network.wcn.domain.membership.Ipv4Address;
 import network.wcn.domain.membership.KeySpaceRegistry;
@@ -227,7 +228,23 @@ public final class SimulatedChain {
   }
 
   private static OperatorEntry entry(int slot) {
-    return new OperatorEntry(id(slot), Bytes.of((byte) slot));
+    return new OperatorEntry(id(slot), Bytes.of((byte) slot).concat(DataMark.BYTES));
+  }
+
+  /** Makes the network one that has had no data. Call it before its nodes start. */
+  public void removeDataMarks() {
+    for (int slot = 0; slot < world.operators.size(); slot++) {
+      call(OWNER, new ContractCall.UpdateNodeOperatorData(id(slot), Bytes.of((byte) slot)));
+    }
+  }
+
+  /** Sets an operator's data mark, unless that is done. */
+  void setDataMark(int slot) {
+    if (DataMark.isDue(view(), slot)) {
+      call(
+          id(slot),
+          new ContractCall.UpdateNodeOperatorData(id(slot), entry(listedIn(slot)).data()));
+    }
   }
 
   /** Returns a view reader for one node. All readers share one cache of computed keyspaces. */
@@ -325,7 +342,10 @@ public final class SimulatedChain {
         .orElse(slot);
   }
 
-  /** Decodes this chain's simplified data: one byte for each operator, and two for the settings. */
+  /**
+   * Decodes this chain's simplified data: one byte and a data mark for each operator, and two for
+   * the settings.
+   */
   private record SimplifiedDataReader(
       int propagationSeconds,
       int migrationConcurrency,

@@ -30,6 +30,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReferenceOrigin;
 import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replica.Replica;
@@ -213,9 +214,18 @@ public final class SimulatedDatabase {
 
   /** Replaces the database's contents with a backup, and marks it as incomplete. */
   public void restore(SimulatedDirectory backup) {
-    Replica before = replica;
-    replaceBy(backup);
-    replica = before.on(new ReplicaEvent.Lost(clock.unixMicros()));
+    replaceBy(
+        new SimulatedDirectory(
+            backup.records(),
+            replica.on(new ReplicaEvent.Restored(clock.unixMicros())),
+            backup.transferRecord(),
+            identity));
+  }
+
+  /** Returns the reply to a request for the repair status. */
+  RepairReply statusReply() {
+    RepairReply reply = gc.statusReply();
+    return reply instanceof RepairReply.Status status ? status.withLoss(replica.loss()) : reply;
   }
 
   /** Forces the database online, so that it serves reads from the data that it has. */

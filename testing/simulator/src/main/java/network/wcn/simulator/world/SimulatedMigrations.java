@@ -19,6 +19,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReplicaEvent;
@@ -101,8 +102,8 @@ final class SimulatedMigrations {
     poll(++latestPollId);
   }
 
-  List<Integer> awaitedOperators() {
-    return List.copyOf(driver.status(node.clock.unixNanos()).awaited());
+  MigrationStatus status() {
+    return driver.status(node.clock.unixNanos());
   }
 
   /** Fails if the status hides a migration that waits for this node, or counts a shard twice. */
@@ -140,6 +141,12 @@ final class SimulatedMigrations {
       driver.onClockChecked(node.isClockWrong());
       driver.next(node.clock.unixNanos()).forEach(this::carryOut);
       firstWrites.ifPresent(this::sendProbes);
+      if (hasSigningKey
+          && DataMark.isDue(node.view().contract(), node.slot)
+          && status().missing() == 0
+          && node.isChainReachable()) {
+        world.chain.setDataMark(node.slot);
+      }
     }
   }
 
@@ -186,10 +193,19 @@ final class SimulatedMigrations {
           runLater(/* maxMillis= */ 300, () -> complete(migration, arrival));
 
       case MigrationEffect.Copy copy -> new Copy(copy).next();
+      case MigrationEffect.Poll poll ->
+          runLater(
+              /* maxMillis= */ 100,
+              () ->
+                  driver.pollEnded(
+                      poll,
+                      statusOf(poll.poll().source().orElse(node.slot))
+                          .orElseGet(() -> new RepairReply.Failed("away"))));
       case MigrationEffect.Probe probe ->
           probe(
               probe.probe(),
               probe.keyspaceVersion(),
+              probe.mayBeNewNetwork(),
               finding -> driver.probeSucceeded(probe, finding),
               (reason, kind) -> driver.probeFailed(probe, reason, kind, node.clock.unixNanos()));
     }
@@ -225,6 +241,7 @@ final class SimulatedMigrations {
       probe(
           probe,
           node.view().contract().keyspaceVersion(),
+          ReferenceCallCounts.mayBeNewNetwork(node.view().contract()),
           finding -> check.probeSucceeded(probe, finding),
           (reason, kind) -> check.probeFailed(probe, reason, kind, node.clock.unixNanos()));
     }
@@ -233,6 +250,7 @@ final class SimulatedMigrations {
   private void probe(
       Probe probe,
       long keyspaceVersion,
+      boolean mayBeNew,
       Consumer<Finding> onResult,
       BiConsumer<String, TransferSchedule.FailureKind> onFailure) {
     runLater(
@@ -248,7 +266,7 @@ final class SimulatedMigrations {
                 && export(probe.source(), probe.shards()).isEmpty()) {
               failureKind = TransferSchedule.FailureKind.HAS_NOTHING;
             }
-            Optional<Finding> counted = findingOfCallCounts(probe.source(), failureKind);
+            Optional<Finding> counted = findingOfCallCounts(probe.source(), mayBeNew, failureKind);
             if (counted.isPresent()) {
               onResult.accept(counted.get());
             } else {
@@ -263,8 +281,7 @@ final class SimulatedMigrations {
 
   /** Reads the metrics of a database of the reference, if they may replace a failed probe. */
   private Optional<Finding> findingOfCallCounts(
-      int source, TransferSchedule.FailureKind failureKind) {
-    boolean mayBeNew = ReferenceCallCounts.mayBeNewNetwork(node.view().contract());
+      int source, boolean mayBeNew, TransferSchedule.FailureKind failureKind) {
     if (!ReferenceCallCounts.mayReplace(mayBeNew, failureKind)) {
       return Optional.empty();
     }
@@ -412,13 +429,15 @@ final class SimulatedMigrations {
   private Map<ShardCopy.Pass, RepairReply> statusesOf(Attempt attempt) {
     Map<ShardCopy.Pass, RepairReply> statuses = new HashMap<>();
     for (ShardCopy.Pass read : ShardCopy.reads(attempt)) {
-      int slot = read.source().orElse(node.slot);
-      Optional<SimulatedNode> sourceNode = slot == node.slot ? Optional.of(node) : nodeOf(slot);
-      sourceNode
-          .filter(SimulatedNode::mayUseDatabase)
-          .ifPresent(other -> statuses.put(read, other.database().gc.statusReply()));
+      statusOf(read.source().orElse(node.slot)).ifPresent(status -> statuses.put(read, status));
     }
     return statuses;
+  }
+
+  private Optional<RepairReply> statusOf(int slot) {
+    return (slot == node.slot ? Optional.of(node) : nodeOf(slot))
+        .filter(SimulatedNode::mayUseDatabase)
+        .map(source -> source.database().statusReply());
   }
 
   private void reportReferenceOrigin(ShardSet shards) {

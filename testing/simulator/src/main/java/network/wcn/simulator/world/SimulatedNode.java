@@ -281,7 +281,12 @@ public final class SimulatedNode {
 
   /** Returns the operators without which this node cannot rebuild its database. */
   public List<Integer> awaitedOperators() {
-    return migrations.map(SimulatedMigrations::awaitedOperators).orElse(List.of());
+    return migrations.map(running -> List.copyOf(running.status().awaited())).orElse(List.of());
+  }
+
+  /** Returns the operators whose loss this node's rebuild waits to be accepted. */
+  public List<Integer> lostOperators() {
+    return migrations.map(running -> List.copyOf(running.status().lost())).orElse(List.of());
   }
 
   /** Returns whether this node has been up all the time since {@code nanos}. */

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
 import network.wcn.app.db.store.IdentityFile;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.SavedReplica;
 import network.wcn.domain.instance.DatabaseInstance;
 import network.wcn.domain.instance.DirectoryIdentity;
 import network.wcn.domain.instance.DirectoryOwner;
@@ -35,7 +35,7 @@ public final class InstanceGuard {
   private static final Logger log = LoggerFactory.getLogger(InstanceGuard.class);
 
   private final IdentityFile file;
-  private final MissingShardsFile missing;
+  private final SavedReplica missing;
   private final Readiness readiness;
   private final WallClock clock;
   private final Ticker ticker;
@@ -53,7 +53,7 @@ public final class InstanceGuard {
    */
   public InstanceGuard(
       Path directory,
-      MissingShardsFile missing,
+      SavedReplica missing,
       Readiness readiness,
       Metrics metrics,
       WallClock clock,

@@ -1,7 +1,7 @@
 package network.wcn.app.db.service.request;
 
 import java.util.Optional;
-import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.FinalizedRelease;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.release.Release;
@@ -15,10 +15,10 @@ import network.wcn.port.rpc.RpcTransport;
  */
 public final class OldCallerFence implements PeerFence {
   private final RpcTransport transport;
-  private final FinalizedFile finalized;
+  private final FinalizedRelease finalized;
   private volatile Optional<ReleaseFence> rule = Optional.empty();
 
-  public OldCallerFence(RpcTransport transport, FinalizedFile finalized) {
+  public OldCallerFence(RpcTransport transport, FinalizedRelease finalized) {
     this.transport = transport;
     this.finalized = finalized;
   }

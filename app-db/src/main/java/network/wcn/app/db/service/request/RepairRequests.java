@@ -14,7 +14,7 @@ import network.wcn.app.base.lifecycle.TooOldException;
 import network.wcn.app.db.service.commit.GroupCommitter;
 import network.wcn.app.db.service.commit.SignatureGuard;
 import network.wcn.app.db.service.gc.GcService;
-import network.wcn.app.db.store.FinalizedFile;
+import network.wcn.app.db.store.FinalizedRelease;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
@@ -57,7 +57,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   private final RpcService storage;
   private final RestorableStore store;
   private final GcService gc;
-  private final FinalizedFile finalized;
+  private final FinalizedRelease finalized;
   private final GroupCommitter committer;
   private final SignatureGuard signatures;
   private final BooleanSupplier isSwitching;
@@ -72,7 +72,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
       RpcService storage,
       RestorableStore store,
       GcService gc,
-      FinalizedFile finalized,
+      FinalizedRelease finalized,
       GroupCommitter committer,
       SignatureGuard signatures,
       BooleanSupplier isSwitching) {
@@ -159,7 +159,9 @@ public final class RepairRequests implements RpcService, AutoCloseable {
     call.answer(
         RepairCodec.encodeReply(
             reply instanceof RepairReply.Status status
-                ? status.withReleases(finalized.releases())
+                ? status
+                    .withReleases(finalized.releases())
+                    .withLoss(store.missing().replica().loss())
                 : reply));
   }
 

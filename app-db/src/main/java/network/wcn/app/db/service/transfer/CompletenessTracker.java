@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
-import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.app.db.store.OriginFile;
+import network.wcn.app.db.store.SavedReplica;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.Replica;
@@ -33,7 +33,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   /** If a rebuild makes no progress for this long, it is shown as stalled ({@code unfilled}). */
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-  private final MissingShardsFile file;
+  private final SavedReplica file;
   private final OriginFile origin;
   private final Runnable onCopy;
   private final Readiness readiness;
@@ -45,11 +45,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   private MissingShards reported = MissingShards.NONE;
 
   public CompletenessTracker(
-      MissingShardsFile file,
-      OriginFile origin,
-      Runnable onCopy,
-      Readiness readiness,
-      Ticker ticker) {
+      SavedReplica file, OriginFile origin, Runnable onCopy, Readiness readiness, Ticker ticker) {
     this.file = file;
     this.origin = origin;
     this.onCopy = onCopy;

@@ -128,7 +128,7 @@ class DatabaseServiceTest {
         readers,
         new KeyLister(store, ticker, metrics),
         committer,
-        new FutureVersionCheck(store, directory, Samples.CLOCK, metrics),
+        new FutureVersionCheck(store, now -> now, Samples.CLOCK, metrics),
         new SignatureGuard(metrics),
         new BulkTransfers(
             store,
@@ -510,12 +510,17 @@ class DatabaseServiceTest {
   }
 
   @Test
-  void aVersionAMinuteAheadBlocksWritesOnlyAfterARestartWithAnEarlierClock(@TempDir Path own) {
+  void aVersionAMinuteAheadBlocksWritesOnlyAfterARestartWithAnEarlierClock() {
+    AtomicLong saved = new AtomicLong();
     long ahead = (NOW_SECONDS + 60) * 1_000_000;
     StorageResponse done = ask(new Operation.Del(SET.recordKey(), new RecordVersion(ahead)));
     LongFunction<StorageResponse> startAndWriteAt =
         micros ->
-            new FutureVersionCheck(store, own, () -> micros, Metrics.none())
+            new FutureVersionCheck(
+                    store,
+                    now -> saved.accumulateAndGet(now, Math::max),
+                    () -> micros,
+                    Metrics.none())
                 .responseTo(new ReplicaRequest.Write(SET, false), done);
 
     assertEquals(done, startAndWriteAt.apply(NOW_SECONDS * 1_000_000));

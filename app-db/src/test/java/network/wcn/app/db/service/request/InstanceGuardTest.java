@@ -14,9 +14,9 @@ import java.util.stream.Stream;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.app.db.manifest.Manifest;
 import network.wcn.app.db.shell.DatabaseCommand;
 import network.wcn.app.db.store.IdentityFile;
-import network.wcn.app.db.store.MissingShardsFile;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.instance.Announcement;
 import network.wcn.domain.instance.DirectoryIdentity;
@@ -138,8 +138,8 @@ class InstanceGuardTest {
   @Test
   void heartbeatsThatWitnessesHaveKeptDoNotUndoARelease() throws IOException {
     Path home = used("restored", NETWORK);
-    new IdentityFile(dataOf(home)).write(DirectoryIdentity.adopted(0)); // As a restore leaves it.
-    MissingShardsFile.mark(dataOf(home));
+    new IdentityFile(dataOf(home)).write(DirectoryIdentity.adopted(0));
+    Files.delete(dataOf(home).resolve(Manifest.NAME));
 
     assertEquals(ExitStatus.DONE, DatabaseCommand.execute("release", "--dir=" + dataOf(home)));
 

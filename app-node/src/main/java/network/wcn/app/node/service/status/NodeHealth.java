@@ -1,6 +1,7 @@
 package network.wcn.app.node.service.status;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,10 @@ public final class NodeHealth {
     readiness.set(Unready.DB_UNREACHABLE, !isDatabaseReachable);
     MigrationStatus status = migrationStatus.get();
     boolean isRebuildBlocked =
-        status.phase() == MigrationStatus.Phase.UNFILLED || !status.awaited().isEmpty();
+        status.phase() == MigrationStatus.Phase.UNFILLED
+            || !status.awaited().isEmpty()
+            || !status.lost().isEmpty();
+    metrics.replaceGauges("wcn_node_lost_replica", seriesOf(view, status.lost()));
     boolean isRebuilding =
         status.missing() > 0 || (isListed && !acceptsClientWrites.getAsBoolean());
     readiness.set(Unready.REFILLING, isRebuilding && !isRebuildBlocked);
@@ -130,14 +134,18 @@ public final class NodeHealth {
    * Only in a private network can this node's owner act on that.
    */
   private void exportUnreachable(ClusterView view, List<Integer> slots) {
+    boolean isExported = !slots.isEmpty() && PrivateSettings.in(view.contract()).hasPlan();
+    metrics.replaceGauges(
+        "wcn_node_unreachable_machine", seriesOf(view, isExported ? slots : List.of()));
+  }
+
+  /** Returns a series of the value 1 for the name of each operator. */
+  private static Map<List<String>, Long> seriesOf(ClusterView view, Collection<Integer> slots) {
     Map<List<String>, Long> series = new HashMap<>();
-    if (!slots.isEmpty() && PrivateSettings.in(view.contract()).hasPlan()) {
-      for (int slot : slots) {
-        series.put(
-            List.of("name", StatusPage.operator(view, slot).path("name").asText("slot " + slot)),
-            1L);
-      }
+    for (int slot : slots) {
+      series.put(
+          List.of("name", StatusPage.operator(view, slot).path("name").asText("slot " + slot)), 1L);
     }
-    metrics.replaceGauges("wcn_node_unreachable_machine", series);
+    return series;
   }
 }

@@ -85,6 +85,9 @@ public final class DatabaseRebuild {
               disputes);
       requireOwnDatabase(database, operator, tracker.view());
       int shards = shardCountOf(operator, tracker.view());
+      if (tracker.view().primary().replicaCount() == 1) {
+        throw new TransferException("the network has no other replica to rebuild from");
+      }
       TransferTimeouts timeouts =
           new TransferTimeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, adapters.ticker());
       timer.every(Duration.ofSeconds(1), timeouts::closeStalled);

@@ -35,6 +35,7 @@ public record MigrationProgress(
               0,
               new TreeMap<>(),
               new TreeSet<>(),
+              new TreeSet<>(),
               Optional.empty(),
               Optional.empty()),
           0,

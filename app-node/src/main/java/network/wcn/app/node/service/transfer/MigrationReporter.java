@@ -2,6 +2,7 @@ package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.wcn.app.base.http.Unready;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.transfer.MigrationStatus;
 import network.wcn.port.time.Ticker;
@@ -65,6 +66,12 @@ final class MigrationReporter {
       log.atWarn()
           .addKeyValue("slots", status.awaited())
           .log("The rebuild is waiting for operators that may hold the only copy of some records");
+    }
+    if (!status.lost().isEmpty() && !status.lost().equals(progress.status().lost())) {
+      log.atError()
+          .addKeyValue("slots", status.lost())
+          .addKeyValue("advice", Unready.UNFILLED.advice())
+          .log("Too many replicas have lost data; reads fail until their owners accept that");
     }
     progress =
         copier

@@ -27,6 +27,7 @@ import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.peers.PeerConnectionPolicy;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;
@@ -233,6 +234,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
           steps.complete(migration, arrival);
       case MigrationEffect.Copy copy -> copy(copy);
       case MigrationEffect.Probe probe -> probe(probe);
+      case MigrationEffect.Poll poll -> poll(poll);
     }
   }
 
@@ -250,6 +252,16 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
         effect.mayBeNewNetwork(),
         finding -> driver.probeSucceeded(effect, finding),
         miss -> driver.probeFailed(effect, miss.why(), miss.kind(), nowUnixNanos()));
+  }
+
+  private void poll(MigrationEffect.Poll effect) {
+    ShardCopier activeCopier = copier();
+    workers.start(
+        "poll-" + effect.poll().id(),
+        () -> {
+          RepairReply reply = activeCopier.currentStatus(effect.poll().source());
+          return () -> driver.pollEnded(effect, reply);
+        });
   }
 
   private void probeForFirstWrites(TransferSchedule.Probe probe) {

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import network.wcn.app.base.limit.TransferPace;
@@ -16,6 +17,7 @@ import network.wcn.app.base.memory.LargeTransfers;
 import network.wcn.app.base.memory.MemoryBudget;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.app.node.service.membership.OperatorLink;
+import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
 import network.wcn.domain.keyspace.ShardSet;
@@ -23,6 +25,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ReferenceRecords;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.MigrationEffect;
@@ -134,6 +137,16 @@ final class ShardCopier implements AutoCloseable {
     }
   }
 
+  /** Asks for the repair status of another operator's database or, without a slot, of our own. */
+  RepairReply currentStatus(OptionalInt operator) {
+    try {
+      RpcLink link = operator.isPresent() ? anyNodeOf(operator.getAsInt()) : database;
+      return RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker).under(releases);
+    } catch (MissedException e) {
+      return new RepairReply.Failed(e.miss().why());
+    }
+  }
+
   private RpcLink anyNodeOf(int operator) throws MissedException {
     sources.refresh();
     OperatorLink source = sources.operator(operator);
@@ -207,8 +220,7 @@ final class ShardCopier implements AutoCloseable {
       Target target) {
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
-          "No majority of complete replicas is available, so the rebuild merges the data"
-              + " of all replicas. Writes that are on no disk are lost, and deleted records may come back");
+          "No majority of complete replicas is available, so the rebuild merges the data of all replicas");
     }
     boolean isStored = true;
     for (Pass pass : copy.passes()) {

@@ -114,6 +114,7 @@ class NodeHealthTest {
         0,
         new TreeMap<>(),
         new TreeSet<>(),
+        new TreeSet<>(),
         Optional.empty(),
         Optional.empty());
   }

@@ -95,6 +95,7 @@ class StatusPageTest {
                     1,
                     new TransferSchedule.SourceProgress(0, Optional.of("it is away")))),
             new TreeSet<>(),
+            new TreeSet<>(),
             Optional.empty(),
             Optional.empty());
 

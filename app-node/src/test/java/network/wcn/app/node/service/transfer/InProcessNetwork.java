@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.lifecycle.Lifecycle;
@@ -23,6 +24,8 @@ import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.service.DatabaseServer;
 import network.wcn.app.db.service.gc.EngineGcTime;
 import network.wcn.app.db.settings.DatabaseSettings;
+import network.wcn.app.db.store.RestorableStore;
+import network.wcn.app.db.store.StoreListener;
 import network.wcn.app.node.rpc.FakeRpcNetwork;
 import network.wcn.app.node.server.NodeServer;
 import network.wcn.app.node.service.TestAdapters;
@@ -48,7 +51,9 @@ import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.cluster.ClusterContract;
+import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
@@ -162,13 +167,18 @@ abstract class InProcessNetwork {
     startDatabase(slot, Map.of("STORAGE_FREE_RESERVE_BYTES", String.valueOf(reserveBytes)));
   }
 
-  private void startDatabase(int slot, Map<String, String> extraVariables) {
-    SecretKey key = databaseKey(slot);
-    Map<String, String> variables = variables(key, databasePort(slot));
-    variables.putAll(extraVariables);
+  private Map<String, String> databaseVariables(int slot) {
+    Map<String, String> variables = variables(databaseKey(slot), databasePort(slot));
     variables.put("ADMIN_SERVER_PORT", "0");
     variables.put("STORAGE_BACKEND", engine);
     variables.put("ROCKSDB_DIR", directoryOf(slot).toString());
+    return variables;
+  }
+
+  private void startDatabase(int slot, Map<String, String> extraVariables) {
+    SecretKey key = databaseKey(slot);
+    Map<String, String> variables = databaseVariables(slot);
+    variables.putAll(extraVariables);
     DatabaseSettings settings = DatabaseSettings.from(variables);
     PrometheusMetrics metrics = new PrometheusMetrics(ticker);
     Lifecycle lifecycle = new Lifecycle(new Readiness(), ticker);
@@ -242,6 +252,23 @@ abstract class InProcessNetwork {
     startMigrationTo(0, 1, 2);
     aheadMicros.addAndGet(TimeUnit.MINUTES.toMicros(1));
     completeMigration(1, 0, 1, 2);
+    // After a migration, empty databases are not taken for those of a new network.
+    for (int slot = 0; slot < 3; slot++) {
+      withStoppedDatabase(slot, store -> store.missing().markComplete());
+    }
+  }
+
+  /** Opens or creates the directory of a database that is not running. */
+  void withStoppedDatabase(int slot, Consumer<RestorableStore> work) {
+    StoreEngine storage =
+        DatabaseSettings.from(databaseVariables(slot))
+            .storage()
+            .engine()
+            .engine(true, new EngineGcTime(clock), Metrics.none());
+    try (RestorableStore store =
+        new RestorableStore(storage, directoryOf(slot), clock, StoreListener.NONE)) {
+      work.accept(store);
+    }
   }
 
   @AfterEach

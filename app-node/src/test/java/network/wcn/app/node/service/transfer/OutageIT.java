@@ -20,7 +20,7 @@ import network.wcn.adapter.rocksdb.RocksRecordStore;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.db.store.GcFile;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.ReleaseRequest;
 import network.wcn.app.node.service.TestNetwork;
 import network.wcn.app.node.service.membership.ClusterLinks;
 import network.wcn.domain.Bytes;
@@ -119,6 +119,10 @@ class OutageIT extends InProcessNetwork {
     await().until(() -> metrics.text().contains(series));
   }
 
+  private void awaitLost(int slot, int lost) {
+    awaitMetric(slot, "wcn_node_lost_replica{name=\"operator %d\"} 1".formatted(lost));
+  }
+
   private void awaitMetric(int slot, String line) {
     await(line)
         .until(() -> Objects.requireNonNull(nodeMetrics.get(slot)).text().contains("\n" + line));
@@ -134,8 +138,12 @@ class OutageIT extends InProcessNetwork {
     FileTree.remove(directoryOf(0));
     FileTree.remove(directoryOf(2));
     start(0, 2);
-    awaitReady();
+    awaitLost(0, 2);
+    assertInstanceOf(StorageResponse.Refused.class, coordinate(1, new Operation.Get(KEPT)));
 
+    new ReleaseRequest(directoryOf(0)).make();
+
+    awaitReady();
     assertNothingIsLostOrBack(0);
   }
 
@@ -200,7 +208,7 @@ class OutageIT extends InProcessNetwork {
     giveUpTheSecond(0);
     giveUpTheSecond(2);
     if (isRestored) {
-      MissingShardsFile.mark(directoryOf(1));
+      withStoppedDatabase(1, store -> store.missing().markIncomplete());
     }
 
     start(0, 2);
@@ -277,18 +285,19 @@ class OutageIT extends InProcessNetwork {
   }
 
   @Test
-  void anEmptyDatabaseWaitsForTheOnlyCopyAlsoIfThatIsRestored()
+  void anEmptyDatabaseWaitsForTheOnlyCopyAlsoIfThatIsIncomplete()
       throws InterruptedException, IOException {
     writeAndSwitchOff();
     FileTree.remove(directoryOf(2));
-    MissingShardsFile.mark(directoryOf(0));
+    withStoppedDatabase(0, store -> store.missing().markIncomplete());
 
     start(1, 2);
     awaitWaiting(2, 0);
     assertInstanceOf(StorageResponse.Refused.class, coordinate(1, new Operation.Get(KEPT)));
     start(0);
+    awaitLost(2, 2);
+    new ReleaseRequest(directoryOf(2)).make();
     awaitReady();
-
     // Operator 1 still has the old value, so it takes both of the others to overrule it.
     assertEquals(Optional.empty(), read(1, DELETED));
     switchOff(0);

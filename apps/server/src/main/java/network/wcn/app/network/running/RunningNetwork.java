@@ -38,6 +38,7 @@ import network.wcn.port.rpc.RpcTransport;
 import network.wcn.port.rpc.transport.ResolvingTransport;
 import network.wcn.port.time.Ticker;
 import network.wcn.wire.identity.SecretKey;
+import network.wcn.wire.onchain.OperatorDataCodec;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
@@ -265,7 +266,10 @@ public final class RunningNetwork implements AutoCloseable {
             .map(next ->
                 new ContractCall.UpdateNodeOperatorData(
                     next.id(),
-                    ContractContent.entry(plan, next, observed.view().settings()).data())));
+                    OperatorDataCodec.keepingDataMark(
+                            observed.view(),
+                            ContractContent.entry(plan, next, observed.view().settings()))
+                        .data())));
   }
 
   /** Removes the operator of a machine, if there is one. */

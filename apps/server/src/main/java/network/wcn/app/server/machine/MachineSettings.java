@@ -140,10 +140,7 @@ public record MachineSettings(
   }
 
   Optional<DirectoryIdentity> databaseIdentity() {
-    return new IdentityFile(database.storage().directory()).read()
-            instanceof IdentityFile.Content.Intact intact
-        ? Optional.of(intact.identity())
-        : Optional.empty();
+    return new IdentityFile(database.storage().directory()).identity();
   }
 
   /** Returns the operator of this machine, which its database knows once it has served. */

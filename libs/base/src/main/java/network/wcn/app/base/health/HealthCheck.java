@@ -29,6 +29,10 @@ import network.wcn.domain.repair.RepairHistory;
  */
 @SuppressWarnings("ImmutableEnumChecker") // A query is a pure function.
 public enum HealthCheck {
+  DATA_LOST(
+      Severity.FAILURE,
+      metric("wcn_node_lost_replica").is(1),
+      "refuses reads, because {name} has lost data and too few replicas are complete; restore a backup there, or accept the loss there with wcn db release (wcn-server db release on a machine)"),
   RELEASE_TOO_OLD(
       Severity.FAILURE,
       metric("wcn_node_version")

@@ -12,8 +12,9 @@ public enum Unready {
       "start the database; if it is already running, run wcn node doctor to find out why it is unreachable"),
   REFILLING("wait: the database is being rebuilt from the other replicas"),
   UNFILLED(
-      "the rebuild is stalled: wcn node doctor shows which operators it is waiting"
-          + " for; see docs/operate/recovery.md#rebuilding-a-database"),
+      "the rebuild is stalled: wcn node doctor shows which operators it is waiting for. Start or"
+          + " restore them, or accept the loss with wcn db release; see"
+          + " docs/operate/recovery.md#rebuilding-a-database"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
   VIEW_STALE("run wcn node doctor: no RPC provider or voter is reachable"),
   NO_QUORUM("run wcn voter doctor: this voter cannot reach a majority"),

@@ -5,42 +5,64 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
+import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.ReplicaPhase;
 import network.wcn.domain.replica.ShardChange;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MissingShardsFileTest {
+class SavedReplicaTest {
   private static final long DAY_SECONDS = 86_400;
 
   @TempDir private Path directory;
   private final AtomicLong nowSeconds = new AtomicLong(1_800_000_000);
 
-  private MissingShardsFile open() {
-    return new MissingShardsFile(
-        directory, () -> nowSeconds.get() * 1_000_000, OptionalLong.empty());
+  private Optional<RestorableStore> store = Optional.empty();
+
+  /** Starts the database, or restarts it. */
+  private SavedReplica open() {
+    close();
+    store =
+        Optional.of(
+            new RestorableStore(
+                UsedDirectory.engine("lmdb", RocksSettings.WalRecovery.REFUSE),
+                directory,
+                () -> nowSeconds.get() * 1_000_000,
+                StoreListener.NONE));
+    return store.orElseThrow().missing();
   }
 
-  private static void copy(MissingShardsFile file, ShardSet shards) {
+  private void tick() {
+    store.orElseThrow().checkBackground();
+  }
+
+  @AfterEach
+  void close() {
+    store.ifPresent(RestorableStore::close);
+  }
+
+  private static void copy(SavedReplica file, ShardSet shards) {
     MissingShards _ = file.merge(file.merge(MissingShards.NONE).without(shards));
   }
 
   @Test
   void aNewDatabaseLacksEverythingUntilItsNodesHaveCopiedIt() {
-    MissingShardsFile file = open();
+    SavedReplica file = open();
     assertEquals(ShardId.COUNT, file.missingShards().shards().count());
 
     copy(file, ShardSet.ALL.filter(shard -> shard.index() < 100));
     assertEquals(ShardId.COUNT - 100, open().count(), "after a restart");
 
-    copy(file, ShardSet.ALL);
+    copy(open(), ShardSet.ALL);
     assertEquals(0, open().count());
   }
 
@@ -49,22 +71,28 @@ class MissingShardsFileTest {
     copy(open(), ShardSet.ALL);
     long switchedOff = nowSeconds.getAndAdd(21 * DAY_SECONDS);
 
-    MissingShardsFile file = open();
+    SavedReplica file = open();
     nowSeconds.addAndGet(DAY_SECONDS / 2);
-    file.touch();
+    tick();
     assertEquals(0, file.count());
     assertEquals(switchedOff, file.lastUseBeforeOpening());
   }
 
   @Test
-  void aRestoredDatabaseLacksEverything() throws IOException {
-    MissingShardsFile.mark(directory);
-    assertEquals(ShardId.COUNT, open().count());
+  void theCauseOutlastsARestartAndAReopening() {
+    copy(open(), ShardSet.ALL);
+    open().distrust();
+    Optional<Loss> loss = open().replica().loss();
+
+    store.orElseThrow().reopen(Duration.ofSeconds(10));
+
+    assertEquals(Loss.Cause.RESTORED, loss.orElseThrow().cause());
+    assertEquals(loss, open().replica().loss());
   }
 
   @Test
   void aLossCountsEvenIfTheClockWasAheadAtTheOneBefore() {
-    MissingShardsFile file = open();
+    SavedReplica file = open();
     long later = (nowSeconds.get() + 60) * 1_000_000;
 
     MissingShards told = file.merge(new MissingShards(later, ShardSet.EMPTY));
@@ -78,11 +106,11 @@ class MissingShardsFileTest {
   /** A node saves what it knows while the restored database is being opened. */
   @Test
   void aDatabaseThatIsRestoredWhileItIsCopiedLacksEverythingAgain() {
-    MissingShardsFile file = open();
+    SavedReplica file = open();
     copy(file, ShardSet.ALL.filter(shard -> shard.index() < 100));
     nowSeconds.addAndGet(-DAY_SECONDS);
 
-    file.markAllMissing();
+    file.markIncomplete();
 
     MissingShards _ = file.merge(new MissingShards(1_800_000_000_000_000L, ShardSet.EMPTY));
     assertEquals(ShardId.COUNT, file.count());
@@ -91,11 +119,11 @@ class MissingShardsFileTest {
 
   @Test
   void anEmptyDatabaseNeverVotesBecauseTimePasses() {
-    MissingShardsFile file = open();
+    SavedReplica file = open();
     for (int hours = 0; hours < 100; hours++) {
       nowSeconds.addAndGet(3_600);
       file.noteRequest(7);
-      file.touch();
+      tick();
     }
     assertEquals(ShardId.COUNT, file.count());
     assertEquals(ShardId.COUNT, open().count(), "after a restart");
@@ -103,27 +131,29 @@ class MissingShardsFileTest {
 
   @Test
   void aJoinerMayRestartBeforeItsMigration() {
-    open().touch();
+    open();
+    tick();
     open().noteReferenceTransfer();
     assertEquals(0, open().count());
   }
 
   @Test
   void aRunningServerCarriesOutARequestedReleaseAndRemembersIt() throws IOException {
-    MissingShardsFile file = open();
-    MissingShardsFile.requestRelease(directory);
+    SavedReplica file = open();
+    new ReleaseRequest(directory).make();
 
-    file.touch();
+    tick();
 
-    assertFalse(MissingShardsFile.isReleaseRequested(directory));
+    assertFalse(new ReleaseRequest(directory).isWaiting());
     assertEquals(ReplicaPhase.RELEASED, open().replica().dataPhase());
   }
 
   @Test
   void aRequestThatWasLeftBehindReleasesNothing() throws IOException {
-    MissingShardsFile.requestRelease(directory);
-    MissingShardsFile file = open();
-    file.touch();
+    open();
+    new ReleaseRequest(directory).make();
+    SavedReplica file = open();
+    tick();
     assertEquals(ShardId.COUNT, file.count());
   }
 
@@ -142,29 +172,12 @@ class MissingShardsFileTest {
   }
 
   @Test
-  void droppedShardsAreRememberedInFormat1() throws IOException {
+  void droppedShardsAreRemembered() {
     copy(open(), ShardSet.ALL);
     open().reassign(change(ShardChange.Kind.GIVEN_UP, 0));
     open().reassign(change(ShardChange.Kind.CLEARED, 8));
 
     assertEquals(8, open().replica().unreadableShards().shards().count());
-    assertEquals(0, open().count());
-    assertEquals(
-        -1,
-        Files.mismatch(
-            directory.resolve("DROPPED"), Path.of("src/test/resources/formats/dropped-1")));
-  }
-
-  @Test
-  void aDamagedListOfDroppedShardsStartsOneRebuild() throws IOException {
-    copy(open(), ShardSet.ALL);
-    open().reassign(change(ShardChange.Kind.GIVEN_UP, 0));
-    byte[] saved = Files.readAllBytes(directory.resolve("DROPPED"));
-    saved[1] = 0;
-    Files.write(directory.resolve("DROPPED"), saved);
-
-    assertEquals(ShardId.COUNT, open().count());
-    copy(open(), ShardSet.ALL);
     assertEquals(0, open().count());
   }
 }

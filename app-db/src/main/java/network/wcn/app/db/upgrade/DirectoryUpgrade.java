@@ -1,7 +1,5 @@
-package network.wcn.app.db.store;
+package network.wcn.app.db.upgrade;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
@@ -12,24 +10,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings an open database to the format of this release, before it serves. Each step can be
- * interrupted and repeated. The engines convert their own files when they open them.
+ * Brings the records of an open database to the format of this release, before it serves. Each step
+ * can be interrupted and repeated. The engines convert their own files when they open them.
  *
  * @see "docs/reference/compatibility.md#migrations"
  */
-final class DirectoryUpgrade {
+public final class DirectoryUpgrade {
   private static final Logger log = LoggerFactory.getLogger(DirectoryUpgrade.class);
 
   private DirectoryUpgrade() {}
 
   /** Closes {@code store} if it fails. */
-  static void run(Path directory, RecordStore store) {
-    try {
-      ReleaseMark.set(directory);
-    } catch (IOException e) {
-      // A full disk must not keep the database from serving reads and deletes.
-      log.atWarn().setCause(e).log("Could not mark the directory with this release");
-    }
+  public static void run(RecordStore store) {
     try {
       int maps = RangeWrites.applyPending(store, writes -> store(store, writes));
       if (maps > 0) {

@@ -1,9 +1,8 @@
-package network.wcn.app.db.store;
+package network.wcn.app.db.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import network.wcn.port.storage.ExportCursor;
 import network.wcn.port.storage.PositionRange;
@@ -15,22 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Estimates when a directory of the first release was last used. That release wrote no {@link
- * MissingShardsFile}.
+ * Recognizes a directory of the first release. That release wrote no {@link OldStateFiles}, so its
+ * directories count as complete if they hold records.
  */
-final class FirstRelease {
+public final class FirstRelease {
   private static final Logger log = LoggerFactory.getLogger(FirstRelease.class);
 
   private FirstRelease() {}
 
-  /**
-   * Returns the time of last use in Unix seconds, or empty if the directory is missing or of a
-   * later release.
-   */
-  static OptionalLong lastUseOf(Path directory) {
-    if (!Files.isDirectory(directory) || MissingShardsFile.existsIn(directory)) {
-      return OptionalLong.empty();
-    }
+  /** Estimates the time of last use in Unix seconds. Call it before the engine opens the files. */
+  public static long lastUseOf(Path directory) {
     try {
       long lastWrite = 0;
       for (Path file : FileTree.filesOf(directory)) {
@@ -40,17 +33,16 @@ final class FirstRelease {
       // save to the last write. Modification times alone would make a copied directory look
       // recently used.
       long closedAt = RetentionClock.savedSeconds(directory);
-      return OptionalLong.of(
-          closedAt == 0
-              ? lastWrite
-              : closedAt + lastWrite - modifiedSeconds(directory.resolve(RetentionClock.FILE)));
+      return closedAt == 0
+          ? lastWrite
+          : closedAt + lastWrite - modifiedSeconds(directory.resolve(RetentionClock.FILE));
     } catch (IOException e) {
       log.warn("Could not determine when the database was last in use", e);
-      return OptionalLong.of(0);
+      return 0;
     }
   }
 
-  static boolean holdsRecords(RecordStore store) {
+  public static boolean holdsRecords(RecordStore store) {
     try (ExportCursor cursor = store.export(PositionRange.ALL)) {
       return cursor.next().isPresent();
     } catch (StoreException e) {

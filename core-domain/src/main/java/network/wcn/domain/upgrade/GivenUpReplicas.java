@@ -1,0 +1,79 @@
+package network.wcn.domain.upgrade;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
+
+/**
+ * Keeps out the stale values of replicas that an earlier release has given up.
+ *
+ * <p>Up to 0.8.0, peers purged tombstones without a replica that had missed more than 14 rounds of
+ * repair, and reads outvoted the values that it still held. Reads no longer do that, so such a
+ * replica must be rebuilt before it takes part. That can be necessary for as long as 0.8.0 may run,
+ * which is until a later release is finalized.
+ */
+public final class GivenUpReplicas {
+  private static final Release FIRST_THAT_WAITS = new Release(0, 9, 0);
+  private static final int MAX_MISSED_ROUNDS = 14;
+
+  /**
+   * A day less than those rounds take, because the rounds of peers end at other times than ours.
+   */
+  private static final long MAX_ROUND_AGE_SECONDS = 6 * 86_400;
+
+  private GivenUpReplicas() {}
+
+  /**
+   * Returns whether a database that opens with this state may have been given up. One that has
+   * itself given up a peer was part of the majority.
+   */
+  public static boolean needsRebuild(
+      GcState saved, Optional<Release> finalized, long nowUnixSeconds) {
+    RepairHistory history = saved.history().orElse(null);
+    if (history == null
+        || history.peers().isEmpty()
+        || slotsIn(history).findAny().isPresent()
+        || !mayExist(finalized)) {
+      return false;
+    }
+    // Before its first round, a database can have been given up only while it was stopped.
+    long inSyncSeconds =
+        history.roundSeconds() != 0 ? history.roundSeconds() : saved.clock().unixSeconds();
+    return nowUnixSeconds - inSyncSeconds > MAX_ROUND_AGE_SECONDS;
+  }
+
+  /** Returns the nodes of the operators that our own database has given up. */
+  public static Set<PeerId> nodesIn(ClusterView view, RepairHistory history) {
+    return slotsIn(history)
+        .filter(unused -> mayExist(view.releases().finalized()))
+        .flatMap(slot -> view.operator(slot).stream())
+        .flatMap(operator -> operator.nodes().stream())
+        .map(NodeEndpoint::peerId)
+        .collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Returns why one of those nodes is refused, unless its release starts the rebuild itself. */
+  public static Optional<String> refusalOf(Optional<Release> release) {
+    return release
+        .filter(theirs -> theirs.isBefore(FIRST_THAT_WAITS))
+        .map(unused -> "has been away for over a week, and has to be upgraded before it returns");
+  }
+
+  private static boolean mayExist(Optional<Release> finalized) {
+    return finalized.filter(release -> release.isBefore(FIRST_THAT_WAITS)).isPresent();
+  }
+
+  private static Stream<Integer> slotsIn(RepairHistory history) {
+    return history.peers().entrySet().stream()
+        .filter(peer -> peer.getValue().missedRounds() > MAX_MISSED_ROUNDS)
+        .map(Map.Entry::getKey);
+  }
+}

@@ -1,0 +1,53 @@
+package network.wcn.domain.upgrade;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
+import org.junit.jupiter.api.Test;
+
+class GivenUpReplicasTest {
+  private static final long DAY = 86_400;
+  private static final long NOW = 1_800_000_000;
+  private static final Optional<Release> OLD = Optional.of(new Release(0, 8, 0));
+
+  /** Returns the state of a database that stopped at {@code usedAt}, with one peer per count. */
+  private static GcState state(long roundSeconds, long usedAt, int... missedRounds) {
+    SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>();
+    for (int missed : missedRounds) {
+      peers.put(peers.size(), new RepairHistory.Peer(1, 0, 0, missed, false));
+    }
+    RepairHistory history = new RepairHistory(0, false, peers, roundSeconds, 1, 0);
+    return new GcState(GcClock.at(usedAt), usedAt, usedAt, Optional.of(history));
+  }
+
+  @Test
+  void aDatabaseWithoutARoundForOverSixDaysIsRebuilt() {
+    assertTrue(GivenUpReplicas.needsRebuild(state(NOW - 6 * DAY - 1, NOW, 0, 14), OLD, NOW));
+    assertFalse(GivenUpReplicas.needsRebuild(state(NOW - 6 * DAY, NOW, 0, 14), OLD, NOW));
+  }
+
+  @Test
+  void beforeItsFirstRoundOnlyItsDowntimeCounts() {
+    assertTrue(GivenUpReplicas.needsRebuild(state(0, NOW - 7 * DAY, 0, 0), OLD, NOW));
+    assertFalse(GivenUpReplicas.needsRebuild(state(0, NOW - DAY, 0, 0), OLD, NOW));
+  }
+
+  @Test
+  void aSingleMachineAndAMemberOfTheMajorityAreNotRebuilt() {
+    assertFalse(GivenUpReplicas.needsRebuild(state(1, 1), OLD, NOW));
+    assertFalse(GivenUpReplicas.needsRebuild(state(1, 1, 0, 15), OLD, NOW));
+  }
+
+  @Test
+  void nobodyIsRebuiltOnceThisReleaseIsFinalized() {
+    assertFalse(
+        GivenUpReplicas.needsRebuild(state(1, 1, 0, 0), Optional.of(new Release(0, 9, 0)), NOW));
+  }
+}
