@@ -123,6 +123,11 @@ groups:
         annotations:
           summary: "The gateway of {{ $labels.instance }} keeps refusing commands. Its doctor lists them."
 
+      - alert: WcnDataLost
+        expr: wcn_node_lost_replica == 1
+        for: 1m
+        annotations:
+          summary: "{{ $labels.instance }}: refuses reads, because {{ $labels.name }} has lost data and too few replicas are complete; restore a backup there, or accept the loss there with wcn db release (wcn-server db release on a machine)."
       - alert: WcnReleaseTooOld
         expr: wcn_node_version < scalar(max(wcn_node_finalized_release)) or wcn_db_version < scalar(max(wcn_node_finalized_release))
         for: 2m

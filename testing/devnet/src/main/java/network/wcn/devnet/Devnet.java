@@ -1,8 +1,5 @@
 package network.wcn.devnet;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,8 +15,6 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.doctor.MachineChecks;
 import network.wcn.app.base.http.HttpPage;
 import network.wcn.app.base.http.HttpReply;
-import network.wcn.app.db.manifest.Manifest;
-import network.wcn.app.db.store.ReleaseRequest;
 import network.wcn.devnet.DevnetFile.NamedServer;
 
 /**
@@ -90,9 +85,9 @@ public final class Devnet {
   }
 
   /**
-   * Marks a Java database as complete if its operator runs a reference node. Normally a node
-   * confirms that its database lacks no shards, but a reference node cannot. This is safe only in a
-   * new network, which has no data.
+   * Marks a Java database as complete if its nodes could not tell that the network is new: if its
+   * operator runs a reference node, or if the network begins with a completed migration to its
+   * placement. This is safe only in a new network, which has no data.
    */
   void forceNewDatabasesOnline() {
     DevnetFile file = network.read();
@@ -100,8 +95,9 @@ public final class Devnet {
     for (ServerName name : file.names()) {
       if (name.isDatabase()
           && reference.programOf(name) == Program.JAVA
-          && file.namesOf(name.operator()).stream()
-              .anyMatch(other -> reference.programOf(other) == Program.REFERENCE)) {
+          && (file.replicas() != null
+              || file.namesOf(name.operator()).stream()
+                  .anyMatch(other -> reference.programOf(other) == Program.REFERENCE))) {
         processes.run(name, "release", "--create");
       }
     }
@@ -131,7 +127,7 @@ public final class Devnet {
     if (isRaft) {
       chain.deployOnVoters();
     }
-    chain.placeReplicas(() -> releaseNewDatabases(databases));
+    chain.placeReplicas();
     if (file.findIncentives()
         .filter(incentives -> incentives.rewardsAddress() == null)
         .isPresent()) {
@@ -210,22 +206,6 @@ public final class Devnet {
 
   private void awaitReady(List<ServerName> names) {
     awaitReady(names, _ -> {});
-  }
-
-  /** After a migration, nodes would take empty databases for lost ones, and serve no reads. */
-  private void releaseNewDatabases(List<ServerName> databases) {
-    awaitReady(databases);
-    DevnetFile file = network.read();
-    for (ServerName database : databases) {
-      Path data = Program.JAVA.dataOf(file.find(database).server());
-      try {
-        if (Files.exists(data.resolve(Manifest.NAME))) {
-          new ReleaseRequest(data).make();
-        }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
   }
 
   private void awaitReady(List<ServerName> names, Consumer<String> progress) {

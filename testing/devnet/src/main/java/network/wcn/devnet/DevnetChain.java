@@ -86,7 +86,7 @@ final class DevnetChain {
    * strategy 0, so this is a migration; there is no data yet, so every operator completes it at
    * once.
    */
-  void placeReplicas(Runnable beforeMigration) {
+  void placeReplicas() {
     Integer replicas = file.replicas();
     if (replicas == null) {
       return;
@@ -96,7 +96,6 @@ final class DevnetChain {
       if (view.migration().id() != 0) {
         return;
       }
-      beforeMigration.run();
       List<Placement.Member> members =
           IntStream.range(0, file.operators().size())
               .mapToObj(slot ->

@@ -89,7 +89,7 @@ class MovedViewIT {
               .withReplicas(Optional.of(3));
       devnet.network().create(file);
       ChainMain.deploy(chain, file);
-      new DevnetChain(file).placeReplicas(() -> {});
+      new DevnetChain(file).placeReplicas();
       onChain = viewOf(devnet);
       wcn(devnet, "admin", "export", backup);
     }

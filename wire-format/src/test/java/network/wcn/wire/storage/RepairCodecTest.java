@@ -83,7 +83,7 @@ class RepairCodecTest {
   @Test
   void replies() {
     Map.of(
-            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + EMPTY_TRAILER_HEX,
+            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + "f757434e0106" + "010000000000",
             new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
             "fe01010506" + "070801" + KEY_HEX + "f757434e010100",
             new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),

@@ -46,6 +46,7 @@ import network.wcn.app.db.switching.LiveSwitch;
 import network.wcn.app.db.switching.LocalDatabase;
 import network.wcn.app.db.switching.SwitchService;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.repair.GcState;
 import network.wcn.domain.upgrade.GivenUpReplicas;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.rpc.Priority;
@@ -153,13 +154,23 @@ public final class DatabaseServer {
     space = Optional.of(parts.store().space());
     missing = Optional.of(parts.store().missing());
     metrics.gauge("wcn_db_shards_from_reference", parts.origin()::recentShardCount);
-    if (GivenUpReplicas.needsRebuild(
-        parts.gc().state(), finalized.releases().finalized(), clock.unixSeconds())) {
-      log.warn("Peers of an earlier release may have given up on this database, so it is rebuilt");
-      parts.store().missing().distrustForNow();
-    }
+    rebuildIfGivenUp(parts);
     parts.gc().tick();
     parts.gc().exportTo(metrics);
+  }
+
+  /** Only its nodes can tell a database of 0.7.0 that the network is in native mode. */
+  private void rebuildIfGivenUp(DatabaseParts parts) {
+    GcState atStart = parts.gc().state();
+    long startSeconds = clock.unixSeconds();
+    FinalizedRelease finalized = parts.finalized();
+    finalized.whenNative(() -> {
+      if (GivenUpReplicas.needsRebuild(atStart, finalized.releases().finalized(), startSeconds)) {
+        log.warn(
+            "Peers of an earlier release may have given up on this database, so it is rebuilt");
+        parts.store().missing().distrustForNow();
+      }
+    });
   }
 
   /**

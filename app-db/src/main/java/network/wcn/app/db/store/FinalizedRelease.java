@@ -1,5 +1,6 @@
 package network.wcn.app.db.store;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import network.wcn.app.base.lifecycle.TooOldException;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
@@ -16,6 +17,9 @@ public final class FinalizedRelease {
 
   private final ManifestFile manifest;
   private final Release installed;
+
+  @GuardedBy("this")
+  private Runnable onNative = () -> {};
 
   public FinalizedRelease(ManifestFile manifest, Release installed) {
     this.manifest = manifest;
@@ -41,6 +45,7 @@ public final class FinalizedRelease {
     if (!isNew(release)) {
       return;
     }
+    boolean wasNative = isNative();
     ServerReleases next = releases().finalizing(release);
     if (next.isTooOld()) {
       throw new TooOldException("database", next);
@@ -48,10 +53,21 @@ public final class FinalizedRelease {
     try {
       manifest.changeDurably(saved -> saved.withFinalized(release.withoutPatch()));
       log.atInfo().addKeyValue("release", release).log("The release is finalized");
+      if (!wasNative) {
+        onNative.run();
+      }
     } catch (StoreException fault) {
       log.atDebug()
           .setCause(fault)
           .log("Could not save the finalized release; the nodes repeat it");
+    }
+  }
+
+  /** Runs {@code action} once: now if the network is known to be native, or else when it is. */
+  public synchronized void whenNative(Runnable action) {
+    onNative = action;
+    if (isNative()) {
+      action.run();
     }
   }
 

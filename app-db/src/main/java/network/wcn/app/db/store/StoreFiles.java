@@ -60,7 +60,8 @@ final class StoreFiles {
   private Opened open() {
     finishRestore();
     LossCheck check = LossCheck.run(engine, directory, clock);
-    boolean mayBeOfFirstRelease = check.manifest().isEmpty() && Files.isDirectory(directory);
+    boolean mayBeOfFirstRelease =
+        check.manifest().isEmpty() && Files.exists(directory.resolve(StoreDirectory.FORMAT_FILE));
     long usedAt = mayBeOfFirstRelease ? FirstRelease.lastUseOf(directory) : 0;
     CopyableStore store = engine.open(directory);
     DirectoryUpgrade.run(store);
@@ -68,7 +69,7 @@ final class StoreFiles {
         check
             .manifest()
             .orElseGet(() ->
-                FirstRelease.holdsRecords(store)
+                mayBeOfFirstRelease && FirstRelease.holdsRecords(store)
                     ? Manifest.first(Replica.lacking(MissingShards.NONE), usedAt)
                     : Manifest.first(Replica.created(clock.unixMicros()), clock.unixSeconds()));
     return new Opened(store, found, check);

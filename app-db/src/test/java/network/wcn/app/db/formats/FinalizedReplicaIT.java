@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.StoreListener;
-import network.wcn.domain.release.Release;
 import network.wcn.harness.Extended;
 import network.wcn.port.time.WallClock;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,9 +50,9 @@ class FinalizedReplicaIT {
   }
 
   @Test
-  void itKnowsTheFinalizedRelease() {
+  void itLearnsTheFinalizedReleaseOnlyFromItsNodes() {
     try (RestorableStore store = open()) {
-      assertThat(store.manifest().get().finalized()).contains(new Release(0, 7, 0));
+      assertThat(store.manifest().get().finalized()).isEmpty();
     }
   }
 }
