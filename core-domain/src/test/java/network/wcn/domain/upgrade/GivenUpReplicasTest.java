@@ -1,11 +1,14 @@
 package network.wcn.domain.upgrade;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
@@ -43,6 +46,19 @@ class GivenUpReplicasTest {
   void aSingleMachineAndAMemberOfTheMajorityAreNotRebuilt() {
     assertFalse(GivenUpReplicas.needsRebuild(state(1, 1), OLD, NOW));
     assertFalse(GivenUpReplicas.needsRebuild(state(1, 1, 0, 15), OLD, NOW));
+  }
+
+  @Test
+  void onlyTheOldNodesOfAnOperatorThatWasGivenUpAreRefused() {
+    RepairHistory history = state(NOW, NOW, 14, 15).history().orElseThrow();
+
+    assertEquals(
+        Set.of(ViewFixture.peer(1, 0), ViewFixture.peer(1, 1)),
+        GivenUpReplicas.nodesIn(ViewFixture.finalized(), history));
+    assertEquals(
+        Set.of(), GivenUpReplicas.nodesIn(ViewFixture.view(ViewFixture.sixOperators()), history));
+    assertTrue(GivenUpReplicas.refusalOf(OLD).isPresent());
+    assertFalse(GivenUpReplicas.refusalOf(Optional.of(new Release(0, 9, 0))).isPresent());
   }
 
   @Test

@@ -41,6 +41,8 @@ class RaftDevnetIT {
   @BeforeEach
   void startTheDevnet() {
     network = new TestDevnet(directory.resolve("net"), "--voters", "3", "--operators", "6");
+    expectedVersion += 6; // The data mark of each operator.
+    await().until(() -> network.view().get("version").asLong() == expectedVersion);
   }
 
   @AfterEach

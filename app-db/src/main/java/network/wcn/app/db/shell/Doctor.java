@@ -72,7 +72,8 @@ public final class Doctor {
   }
 
   /**
-   * If a server is running on this port, checks that it reports neither corruption nor a full disk.
+   * If a server is running on this port, checks that it reports no corruption, full disk or stalled
+   * rebuild.
    */
   public static void examineServer(Checkup checkup, int metricsPort) {
     HttpPage.getLocal(metricsPort, "/health/ready", HttpPage.TIMEOUT)
@@ -92,6 +93,10 @@ public final class Doctor {
               !isCorrupt,
               isCorrupt ? "corrupt" : "no corruption was found so far",
               page.path("repair").asText(Unready.CORRUPT.advice()));
+          if (reasons.contains(Unready.UNFILLED.text())) {
+            checkup.require(
+                "reads", false, "refused, because data may be lost", Unready.UNFILLED.advice());
+          }
         });
   }
 

@@ -94,8 +94,8 @@ class CorruptMachinesIT {
       assertThat(wcn("server --dir %s doctor", directory).out()).contains("wcn db salvage");
     }
 
-    assertThat(wcn("db salvage --dir %s", directory).done()).contains("lost");
-
+    assertThat(wcn("db salvage --dir %s", directory).done()).contains("lost", "wcn db release");
+    String _ = wcn("db release --dir %s", directory).done();
     try (ChildProcess _ = single(basePort)) {
       awaitReady();
       assertThat(client("keys").done()).contains("first", "third").doesNotContain("second");
@@ -104,7 +104,7 @@ class CorruptMachinesIT {
   }
 
   @Test
-  void twoOfThreeReplicasThatAreDamagedAtOnceRepairThemselves() throws IOException {
+  void twoOfThreeReplicasThatAreDamagedAtOnceAreRepairedAfterOneRelease() throws IOException {
     try (LocalMachines machines =
         new LocalMachines(directory, TestPorts.reserve(TestPorts.MAX_COUNT))) {
       machines.start(1, 2, 3);
@@ -116,7 +116,12 @@ class CorruptMachinesIT {
       }
 
       machines.start(1, 2, 3);
-
+      await()
+          .atMost(Duration.ofMinutes(4))
+          .until(
+              () -> machines.network("status").out(),
+              out -> out.contains("127.0.0.1: refuses reads"));
+      String _ = machines.server(1, "db release").done();
       for (Path machine : damaged) {
         await()
             .atMost(Duration.ofMinutes(4))

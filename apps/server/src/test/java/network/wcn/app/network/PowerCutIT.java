@@ -46,6 +46,7 @@ class PowerCutIT {
     MachineProcesses machines = new MachineProcesses(directory, count, engine);
     machines.start(machines.all());
     machines.awaitHealthy();
+    machines.awaitDataMarks();
     return machines;
   }
 
@@ -119,6 +120,8 @@ class PowerCutIT {
         machines.kill(machines.all());
         machines.pass(Duration.ofHours(random.nextInt(1, 24 * 7)));
 
+        List<Integer> lost = new ArrayList<>();
+        int intactCount = 0;
         for (int machine : order) {
           boolean isLastHolder = machine == order.getFirst();
           Disk disk =
@@ -127,6 +130,10 @@ class PowerCutIT {
                   : Disk.values()[random.nextInt(Disk.values().length)];
           System.out.printf("seed %d, round %d: machine %d is %s%n", seed, round, machine, disk);
           change(machines, machine, disk, backups.get(machine - 1));
+          intactCount += disk == Disk.INTACT ? 1 : 0;
+          if (disk == Disk.EMPTY || disk == Disk.COPIED) {
+            lost.add(machine);
+          }
         }
         Collections.shuffle(order, random);
         machines.start(order.subList(1, count));
@@ -136,9 +143,23 @@ class PowerCutIT {
           assertNotEquals(3, early.status(), "absent, with -Dwcn.seed=" + seed);
         }
         machines.start(order.subList(0, 1));
+        if (intactCount <= count / 2) {
+          release(machines, lost);
+        }
         machines.awaitHealthy();
         assertAllAreRead(machines, round, seed);
       }
+    }
+  }
+
+  /** Accepts the loss of these machines, once each of them has copied all that the others have. */
+  private static void release(MachineProcesses machines, List<Integer> lost) throws IOException {
+    for (int machine : lost) {
+      machines.awaitStatus(
+          "127.0.0.%1$d: refuses reads, because 127.0.0.%1$d has lost data".formatted(machine));
+    }
+    for (int machine : lost) {
+      String _ = machines.db(machine, "release");
     }
   }
 
