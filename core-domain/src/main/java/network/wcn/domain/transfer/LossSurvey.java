@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Loss;
 
