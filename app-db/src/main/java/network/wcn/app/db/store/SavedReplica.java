@@ -6,6 +6,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
+import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.WallClock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
