@@ -85,9 +85,9 @@ public final class Devnet {
   }
 
   /**
-   * Marks a Java database as complete if its operator runs a reference node. Normally a node
-   * confirms that its database lacks no shards, but a reference node cannot. This is safe only in a
-   * new network, which has no data.
+   * Marks a Java database as complete if its nodes could not tell that the network is new: if its
+   * operator runs a reference node, or if the network begins with a completed migration to its
+   * placement. This is safe only in a new network, which has no data.
    */
   void forceNewDatabasesOnline() {
     DevnetFile file = network.read();
@@ -95,8 +95,9 @@ public final class Devnet {
     for (ServerName name : file.names()) {
       if (name.isDatabase()
           && reference.programOf(name) == Program.JAVA
-          && file.namesOf(name.operator()).stream()
-              .anyMatch(other -> reference.programOf(other) == Program.REFERENCE)) {
+          && (file.replicas() != null
+              || file.namesOf(name.operator()).stream()
+                  .anyMatch(other -> reference.programOf(other) == Program.REFERENCE))) {
         processes.run(name, "release", "--create");
       }
     }

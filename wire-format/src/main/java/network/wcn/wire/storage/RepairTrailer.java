@@ -9,8 +9,10 @@ import java.util.function.BiFunction;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ServerReleases;
+import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.replica.Loss;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -22,12 +24,18 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param fetchedSeconds one fetch time for each peer in the message's history
  * @param missed in a check-in, the reported shards and the fetched mark
  * @param settledSeconds likewise one time for each peer
+ * @param loss in a status, why the database is incomplete
+ * @param hasLossField false in a check-in, and in a status of release 0.8.0
  */
 record RepairTrailer(
     List<Long> fetchedSeconds,
     Optional<ServerReleases> releases,
     MissedShards missed,
-    List<Long> settledSeconds) {
+    List<Long> settledSeconds,
+    Optional<Loss> loss,
+    boolean hasLossField) {
+  private static final List<Loss.Cause> CAUSES = List.of(Loss.Cause.values());
+
   static RepairTrailer of(
       Optional<RepairHistory> history, Optional<ServerReleases> releases, MissedShards missed) {
     List<RepairHistory.Peer> peers =
@@ -36,7 +44,13 @@ record RepairTrailer(
         peers.stream().map(RepairHistory.Peer::fetchedSeconds).toList(),
         releases,
         missed,
-        peers.stream().map(RepairHistory.Peer::settledSeconds).toList());
+        peers.stream().map(RepairHistory.Peer::settledSeconds).toList(),
+        Optional.empty(),
+        /* hasLossField= */ false);
+  }
+
+  RepairTrailer withLoss(Optional<Loss> own) {
+    return new RepairTrailer(fetchedSeconds, releases, missed, settledSeconds, own, /* hasLossField= */ true);
   }
 
   void write(PostcardWriter out) {
@@ -48,7 +62,15 @@ record RepairTrailer(
           body.option(releases, RepairTrailer::writeReleases);
           writeMissed(body, missed);
           body.list(settledSeconds, PostcardWriter::u64);
+          if (hasLossField) {
+            body.option(loss, RepairTrailer::writeLoss);
+          }
         });
+  }
+
+  private static void writeLoss(PostcardWriter out, Loss loss) {
+    out.variant(CAUSES.indexOf(loss.cause()));
+    out.u64(loss.sinceUnixMicros());
   }
 
   private static void writeReleases(PostcardWriter out, ServerReleases releases) {
@@ -58,17 +80,34 @@ record RepairTrailer(
 
   static RepairTrailer read(PostcardReader behindMessage) {
     return Trailer.MAIN
-        .read(
-            behindMessage,
-            body ->
-                new RepairTrailer(
-                    body.list(1, PostcardReader::u64),
-                    body.option(in ->
-                        new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease))),
-                    body.remaining() == 0 ? MissedShards.NONE : readMissed(body),
-                    body.remaining() == 0 ? List.of() : body.list(1, PostcardReader::u64)))
-        .orElseGet(
-            () -> new RepairTrailer(List.of(), Optional.empty(), MissedShards.NONE, List.of()));
+        .read(behindMessage, RepairTrailer::readBody)
+        .orElseGet(() -> of(Optional.empty(), Optional.empty(), MissedShards.NONE));
+  }
+
+  private static RepairTrailer readBody(PostcardReader body) {
+    List<Long> fetchedSeconds = body.list(1, PostcardReader::u64);
+    Optional<ServerReleases> releases =
+        body.option(
+            in -> new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease)));
+    MissedShards missed = body.remaining() == 0 ? MissedShards.NONE : readMissed(body);
+    List<Long> settledSeconds =
+ body.remaining() == 0 ? List.of() : body.list(1, PostcardReader::u64);
+    boolean hasLossField = body.remaining() > 0;
+    Optional<Loss> loss =
+        hasLossField
+            ? body.option(in -> new Loss(CAUSES.get(in.variant(CAUSES.size())), in.u64()))
+            : Optional.empty();
+    return new RepairTrailer(fetchedSeconds, releases, missed, settledSeconds, loss, hasLossField);
+  }
+
+  /**
+   * Returns the loss of a database with this health. One that cannot name the cause counts as
+   * empty, so that the cluster view decides.
+   */
+  Optional<Loss> lossAt(DatabaseGc.Health health) {
+    return !hasLossField && health == DatabaseGc.Health.INCOMPLETE
+        ? Optional.of(new Loss(Loss.Cause.EMPTY, 0))
+        : loss;
   }
 
   static void writeMissed(PostcardWriter out, MissedShards missed) {

@@ -27,6 +27,7 @@ import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.Loss;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +83,7 @@ class RepairCodecTest {
   @Test
   void replies() {
     Map.of(
-            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + EMPTY_TRAILER_HEX,
+            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + "f757434e0106" + "010000000000",
             new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
             "fe01010506" + "070801" + KEY_HEX + "f757434e010100",
             new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),
@@ -128,7 +129,7 @@ class RepairCodecTest {
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
     String trailer = "f757434e0107" + "0109" + "00" + "0000" + "0101";
     Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
-    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + trailer);
+    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + "f757434e0108" + "0109" + "00" + "0000" + "0101" + "00");
 
     assertEquals(request, RepairCodec.encodeRequest(checkIn));
     assertEquals(checkIn, RepairCodec.decodeRequest(request));
@@ -147,10 +148,27 @@ class RepairCodecTest {
             "fe000304"
                 + HISTORY_HEX
                 + "ac02020001"
-                + "f757434e010c" + "0100" + "01bd05" + "01bc05" + "0000" + "0100");
+                + "f757434e010d" + "0100" + "01bd05" + "01bc05" + "0000" + "0100" + "00");
 
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));
+  }
+
+  @Test
+  void anIncompleteDatabaseNamesItsLossAndOneOfRelease080CountsAsEmpty() {
+    RepairReply.Status incomplete =
+        new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.INCOMPLETE, false);
+    RepairReply restored = incomplete.withLoss(Optional.of(new Loss(Loss.Cause.RESTORED, 7)));
+    String status = "fe000304" + HISTORY_HEX + "ac0202" + "0300";
+    Bytes reply = Bytes.fromHex(status + "f757434e0108" + "0100" + "00" + "0000" + "010107");
+    Bytes oldReply = Bytes.fromHex(status + "f757434e0105" + "0100" + "00" + "0000");
+
+    assertEquals(reply, RepairCodec.encodeReply(restored));
+    assertEquals(restored, RepairCodec.decodeReply(reply));
+    assertEquals(incomplete, RepairCodec.decodeReply(RepairCodec.encodeReply(incomplete)));
+    assertEquals(
+        incomplete.withLoss(Optional.of(new Loss(Loss.Cause.EMPTY, 0))),
+        RepairCodec.decodeReply(oldReply));
   }
 
   @Test
@@ -193,7 +211,15 @@ class RepairCodecTest {
             new RepairReply.Missed(missed, false, 0),
             new RepairReply.Missed(MissedShards.NONE, true, 300),
             new RepairReply.Status(
-                3, 4, HISTORY, PROGRESS, DatabaseGc.Health.OK, true, Optional.empty(), missed));
+                3,
+                4,
+                HISTORY,
+                PROGRESS,
+                DatabaseGc.Health.OK,
+                true,
+                Optional.empty(),
+                missed,
+                Optional.empty()));
 
     assertThat(requests.stream().map(RepairCodec::encodeRequest).map(RepairCodec::decodeRequest))
         .isEqualTo(requests);

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.app.base.http.Readiness;
 import network.wcn.app.base.http.Unready;
-import network.wcn.app.db.store.MissingShardsFile;
+import network.wcn.app.db.store.SavedReplica;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.replica.Replica;
@@ -32,7 +32,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   /** If a rebuild makes no progress for this long, it is shown as stalled ({@code unfilled}). */
   private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-  private final MissingShardsFile file;
+  private final SavedReplica file;
   private final Readiness readiness;
   private final Ticker ticker;
   private volatile boolean isInUse;
@@ -41,7 +41,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   /** The shards that were missing after the latest report of a node. */
   private MissingShards reported = MissingShards.NONE;
 
-  public CompletenessTracker(MissingShardsFile file, Readiness readiness, Ticker ticker) {
+  public CompletenessTracker(SavedReplica file, Readiness readiness, Ticker ticker) {
     this.file = file;
     this.readiness = readiness;
     this.ticker = ticker;

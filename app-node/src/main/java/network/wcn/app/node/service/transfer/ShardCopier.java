@@ -7,6 +7,7 @@ import static network.wcn.domain.transfer.TransferSchedule.FailureKind.UNUSABLE;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import network.wcn.app.base.limit.TransferPace;
@@ -120,6 +121,16 @@ final class ShardCopier implements AutoCloseable {
     }
   }
 
+  /** Asks for the repair status of another operator's database or, without a slot, of our own. */
+  RepairReply currentStatus(OptionalInt operator) {
+    try {
+      RpcLink link = operator.isPresent() ? anyNodeOf(operator.getAsInt()) : database;
+      return RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker).under(releases);
+    } catch (MissedException e) {
+      return new RepairReply.Failed(e.miss().why());
+    }
+  }
+
   private RpcLink anyNodeOf(int operator) throws MissedException {
     sources.refresh();
     OperatorLink source = sources.operator(operator);
@@ -141,8 +152,7 @@ final class ShardCopier implements AutoCloseable {
     Target target = targetIn(view);
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
-          "No majority of complete replicas is available, so the rebuild merges the data"
-              + " of all replicas. Writes that are on no disk are lost, and deleted records may come back");
+          "No majority of complete replicas is available, so the rebuild merges the data of all replicas");
     }
     boolean isStored = true;
     for (Pass pass : copy.passes()) {
