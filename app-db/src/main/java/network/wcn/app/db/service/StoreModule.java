@@ -125,7 +125,7 @@ abstract class StoreModule {
   static GcService gc(
       Path directory,
       RestorableStore store,
-      FinalizedFile finalized,
+      FinalizedRelease finalized,
       EngineGcTime gcTime,
       Readiness readiness,
       WallClock clock,

@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.quorum;
+import network.wcn.domain.operation.Refusal;
 
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,4 +1,6 @@
 package network.wcn.simulator.command;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
+import network.wcn.simulator.run.Hazard;
 
 import java.util.ArrayList;
 import java.util.HashMap;

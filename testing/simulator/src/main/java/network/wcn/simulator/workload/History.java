@@ -1,4 +1,5 @@
 package network.wcn.simulator.workload;
+import java.util.function.Predicate;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;

@@ -1,4 +1,6 @@
 package network.wcn.simulator.world;
+import network.wcn.domain.repair.RepairReply;
+import java.util.HashMap;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -411,14 +413,6 @@ final class SimulatedMigrations {
     }
   }
 
-  /** Returns the statuses of the replicas that a copy reads, except those that do not answer. */
-  private Map<ShardCopy.Pass, RepairReply> statusesOf(Attempt attempt) {
-    Map<ShardCopy.Pass, RepairReply> statuses = new HashMap<>();
-    for (ShardCopy.Pass read : ShardCopy.reads(attempt)) {
-      statusOf(read.source().orElse(node.slot)).ifPresent(status -> statuses.put(read, status));
-    }
-    return statuses;
-  }
 
   private Optional<RepairReply> statusOf(int slot) {
     return (slot == node.slot ? Optional.of(node) : nodeOf(slot))

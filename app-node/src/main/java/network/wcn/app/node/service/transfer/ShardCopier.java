@@ -125,7 +125,7 @@ final class ShardCopier implements AutoCloseable {
   RepairReply currentStatus(OptionalInt operator) {
     try {
       RpcLink link = operator.isPresent() ? anyNodeOf(operator.getAsInt()) : database;
-      return RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker).under(releases);
+      return RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker);
     } catch (MissedException e) {
       return new RepairReply.Failed(e.miss().why());
     }
