@@ -24,7 +24,7 @@ class GivenUpReplicasTest {
   private static GcState state(long roundSeconds, long usedAt, int... missedRounds) {
     SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>();
     for (int missed : missedRounds) {
-      peers.put(peers.size(), new RepairHistory.Peer(1, 0, 0, missed, false));
+      peers.put(peers.size(), new RepairHistory.Peer(1, 0, 0, 0, missed, false));
     }
     RepairHistory history = new RepairHistory(0, false, peers, roundSeconds, 1, 0);
     return new GcState(GcClock.at(usedAt), usedAt, usedAt, Optional.of(history));

@@ -1,7 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import org.junit.jupiter.params.provider.CsvSource;
-import network.wcn.domain.draft.MapDraft;
-import network.wcn.domain.replication.paxos.KeyTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.domain.operation.Operation;
@@ -17,8 +15,10 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Once an atomic read has seen a lease as expired, no update that saw it live takes effect. */
@@ -99,9 +99,9 @@ class FinalExpiryTest {
                 ReplicatedMap.KEY.field(LEASE),
                 StoredRecord.value(Bytes.utf8("plain"), hash.in(-1), hash.clientTime()),
                 replica));
- fillDisks(DiskBudget.Level.DELETES_OF_STORED_VALUES);
+    fillDisks(DiskBudget.Level.DELETES_OF_STORED_VALUES);
 
- assertThat(hasLease()).isFalse();
+    assertThat(hasLease()).isFalse();
   }
 
   @ParameterizedTest
@@ -151,12 +151,12 @@ class FinalExpiryTest {
     hash.replicas.stop(2);
     var read = new Operation.ReadKey(Wanted.fields(List.of(LEASE)).selectionOf(ReplicatedMap.KEY));
 
-    assertThat(hash.replicas.run(read, context -> Coordinations.of(read, context))).isEqualTo(StorageResponse.of(KeyTime.UNKNOWN));
+    assertThat(hash.replicas.run(read, context -> Coordinations.of(read, context)))
+        .isEqualTo(StorageResponse.of(ReplicaClocks.DISAGREEMENT));
   }
 
   private void fillDisks(DiskBudget.Level level) {
-    IntStream.range(0, 3)
-        .forEach(replica -> hash.replicas.diskLevels.put(replica, level));
+    IntStream.range(0, 3).forEach(replica -> hash.replicas.diskLevels.put(replica, level));
   }
 
   private KeyDraft renewal() {

@@ -41,7 +41,7 @@ class GivenUpReplicaIT extends InProcessNetwork {
   private void prepare(int slot, long roundSeconds, Map<Integer, Integer> missedRounds) {
     SortedMap<Integer, RepairHistory.Peer> peers = new TreeMap<>();
     missedRounds.forEach(
-        (peer, missed) -> peers.put(peer, new RepairHistory.Peer(1, 0, 0, missed, false)));
+        (peer, missed) -> peers.put(peer, new RepairHistory.Peer(1, 0, 0, 0, missed, false)));
     RepairHistory history = new RepairHistory(1, false, peers, roundSeconds, 1, 0);
     GcFile.save(
         directoryOf(slot),
