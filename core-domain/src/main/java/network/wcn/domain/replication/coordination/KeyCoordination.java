@@ -263,7 +263,11 @@ final class KeyCoordination extends Proposer {
                 votes.promises().values().stream()
                     .map(Promise::horizon)
                     .reduce(RecordVersion.NONE, RecordVersion::max);
-            stamp(KeyState.of(log, view, time, horizon, context.releases().isNative()), votes);
+            boolean isNative = context.releases().isNative();
+            KeyState state = KeyState.of(log, view, time, horizon, isNative);
+            stamp(
+                isNative ? state : state.outranking(views.stream().flatMap(Optional::stream)),
+                votes);
           } else {
             viewUnixMillis = time.nowMillis();
             prepareAgain();

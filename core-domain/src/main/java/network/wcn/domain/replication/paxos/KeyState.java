@@ -1,5 +1,7 @@
 package network.wcn.domain.replication.paxos;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
@@ -55,6 +57,22 @@ public record KeyState(
   public KeyState withStamp(MapSummary map) {
     return new KeyState(
         log, view, time, earliest, horizon, map.stampOf(view, log.latest(), nowMillis()));
+  }
+
+  /**
+   * Returns this state for compatible mode, where new values have to outrank the named records of
+   * the merged view and of all {@code promised} ones. A copy that was outvoted would otherwise
+   * swallow the write. The version of a TTL change counts, because the reference gives it to the
+   * value.
+   */
+  public KeyState outranking(Stream<KeyView> promised) {
+    RecordVersion above =
+        Stream.concat(Stream.of(view), promised)
+            .flatMap(each -> each.named().stream())
+            .flatMap(Optional::stream)
+            .map(record -> record.header().version().next())
+            .reduce(earliest, RecordVersion::max);
+    return new KeyState(log, view, time, above, horizon, stamp);
   }
 
   KeySnapshot snapshotAt(long unixMillis) {
