@@ -8,6 +8,7 @@ import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -90,7 +91,13 @@ class MajorityRead extends RecordRead {
   }
 
   void onMajority(RecordCopy agreed) {
-    conclude(new QuorumRecord(agreed.record(), agreed.mapHeader(), agreed.clockUnixMillis()));
+    // Only native mode writes headers, so they need no vote. One copy shows that this node is
+    // behind.
+    Optional<StoredRecord> mapHeader =
+        copies.values().stream()
+            .flatMap(copy -> copy.mapHeader().stream())
+            .reduce(StoredRecord::merge);
+    conclude(new QuorumRecord(agreed.record(), mapHeader, agreed.clockUnixMillis()));
   }
 
   /** Sends the majority's value to a replica that differs. */
