@@ -23,7 +23,9 @@ import network.wcn.domain.replication.RequestTrailer.Detail;
  * @param digest empty from the reference
  */
 record PageCopy(long liveCount, Optional<MapPage> page, Optional<ReplicaMetadata.OfPage> digest) {
-  /** Returns the copy in a reply, or empty if the call has failed or the page is not in order. */
+  /**
+   * Returns the copy in a reply, or empty if the call has failed or the reply contradicts itself.
+   */
   static Optional<PageCopy> of(ReplicaRequest.ReadPage request, ReplicaReply reply) {
     Optional<ReplicaMetadata.OfPage> digest =
         reply
@@ -37,6 +39,7 @@ record PageCopy(long liveCount, Optional<MapPage> page, Optional<ReplicaMetadata
     if (answer instanceof Answer.Page(var page)
         && request.operation() instanceof Operation.HScan scan) {
       return Optional.of(new PageCopy(page.entries().size(), Optional.of(page), digest))
+          .filter(copy -> digest.stream().allMatch(sent -> sent.liveCount() == copy.liveCount))
           .filter(copy -> copy.follows(scan.cursor()));
     }
     return answer instanceof Answer.Cardinality(long count)
