@@ -146,8 +146,9 @@ public record DiskAdmission(Level level, Function<RecordKey, Optional<StoredReco
     Map<RecordKey, StoredRecord> writes = new HashMap<>(incoming);
     writes.putAll(writesInLog(key, Optional.ofNullable(writes.remove(stateKey))));
     writes.entrySet().removeAll(writesInLog(key, stored.apply(stateKey)).entrySet());
+    // The conversion that precedes the delete of a map may write only a tombstone for its header.
     boolean deletesOnlyAbsent =
-        !writes.isEmpty()
+        writes.keySet().stream().anyMatch(record -> MapHeader.mapOf(record).isEmpty())
             && writes.entrySet().stream()
                 .allMatch(entry ->
                     isDelete(entry.getKey(), entry.getValue())
