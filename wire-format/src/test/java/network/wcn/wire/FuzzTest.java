@@ -1,6 +1,7 @@
 package network.wcn.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -33,6 +34,7 @@ import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterOperator;
 import network.wcn.domain.membership.ContractSettings;
+import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
@@ -241,6 +243,15 @@ class FuzzTest {
         },
         recorded("onchain.json", "operators", "data"));
     add(
+        "OperatorDataCodec.withDataMark",
+        data -> {
+          Bytes marked = OperatorDataCodec.withDataMark(data);
+          assertTrue(DataMark.isIn(marked));
+          assertEquals(marked, OperatorDataCodec.withDataMark(marked));
+          return marked;
+        },
+        recorded("onchain.json", "operators", "data"));
+    add(
         "KeySpaceAddress.open",
         sealed -> KeySpaceAddress.open(sealed, KEY),
         List.of(new KeySpaceAddress(KEY, List.of("peer@host:3010")).seal(KEY)));
@@ -390,7 +401,12 @@ class FuzzTest {
             TimeCodec::decodeIsNative,
             has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, has, false)),
         List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, false)));
-    add("TimeCodec.decodeHasOneReplica", again(TimeCodec::decodeHasOneReplica, has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)), List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
+    add(
+        "TimeCodec.decodeHasOneReplica",
+        again(
+            TimeCodec::decodeHasOneReplica,
+            has -> TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, has)),
+        List.of(TimeCodec.encode(OptionalLong.empty(), TimeToLive.MAX, true, true)));
     add(
         "TimeCodec.decode",
         again(TimeCodec::decode, TimeCodec::encode),

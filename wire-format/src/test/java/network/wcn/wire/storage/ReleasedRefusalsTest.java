@@ -121,6 +121,12 @@ class ReleasedRefusalsTest {
     assertInternal("NETWORK: refilling", Refusal.refilling());
   }
 
+  /** Since 0.9.0. The coordinator then sends the whole record. */
+  @Test
+  void aReplicaThatLacksTheValueOfARenewal() {
+    assertInternal("NETWORK: the replica has missed the value", Refusal.Kind.LACKS_VALUE.refusal());
+  }
+
   /** After any other refusal of a local decision, the outcome is unknown. */
   @Test
   void aDeclinedLocalDecision() {

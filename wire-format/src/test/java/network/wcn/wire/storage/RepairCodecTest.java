@@ -83,7 +83,7 @@ class RepairCodecTest {
   @Test
   void replies() {
     Map.of(
-            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + "f757434e0106" + "010000000000",
+            "fe000304" + HISTORY_HEX + "ac0202" + "0100" + "f757434e0108" + "0100000000010000",
             new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.DISK_FULL, false),
             "fe01010506" + "070801" + KEY_HEX + "f757434e010100",
             new RepairReply.Hashes(Map.of(5, 6L), 7, 8, Optional.of(KEY)),
@@ -112,12 +112,19 @@ class RepairCodecTest {
 
   @Test
   void theFetchTimesOfThePreviousReleaseAreReadFromItsTrailerAndItsFile() {
-    RepairHistory history = HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 0, 5, false))));
-    Bytes checkIn = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + "f757434e0105" + "0109000000");
-    Bytes file = Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
+    RepairHistory history =
+        HISTORY.withPeers(new TreeMap<>(Map.of(2, new RepairHistory.Peer(3, 9, 4, 0, 5, false))));
+    Bytes checkIn =
+        Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + "f757434e0105" + "0109000000");
+    Bytes file =
+        Bytes.fromHex("01" + "0a0b0c0d0e" + "01" + HISTORY_HEX + "09" + "d4d3fa511344390b");
 
-    assertEquals(new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS), RepairCodec.decodeRequest(checkIn));
-    assertEquals(new GcState(new GcClock(10, 11, 12), 13, /* gcHorizonSeconds= */ 0, Optional.of(history)), GcStateCodec.decode(file));
+    assertEquals(
+        new RepairRequest.CheckIn(9, true, 3, Optional.of(history), PROGRESS),
+        RepairCodec.decodeRequest(checkIn));
+    assertEquals(
+        new GcState(new GcClock(10, 11, 12), 13, /* gcHorizonSeconds= */ 0, Optional.of(history)),
+        GcStateCodec.decode(file));
   }
 
   @Test
@@ -129,7 +136,18 @@ class RepairCodecTest {
         new RepairReply.Status(3, 4, history, PROGRESS, DatabaseGc.Health.OK, true);
     String trailer = "f757434e0107" + "0109" + "00" + "0000" + "0101";
     Bytes request = Bytes.fromHex("0509010301" + HISTORY_HEX + "ac0202" + trailer);
-    Bytes reply = Bytes.fromHex("fe000304" + HISTORY_HEX + "ac0202" + "0001" + "f757434e0108" + "0109" + "00" + "0000" + "0101" + "00");
+    Bytes reply =
+        Bytes.fromHex(
+            "fe000304"
+                + HISTORY_HEX
+                + "ac0202"
+                + "0001"
+                + "f757434e0108"
+                + "0109"
+                + "00"
+                + "0000"
+                + "0101"
+                + "00");
 
     assertEquals(request, RepairCodec.encodeRequest(checkIn));
     assertEquals(checkIn, RepairCodec.decodeRequest(request));
@@ -148,7 +166,13 @@ class RepairCodecTest {
             "fe000304"
                 + HISTORY_HEX
                 + "ac02020001"
-                + "f757434e010d" + "0100" + "01bd05" + "01bc05" + "0000" + "0100" + "00");
+                + "f757434e010d"
+                + "0100"
+                + "01bd05"
+                + "01bc05"
+                + "0000"
+                + "0100"
+                + "00");
 
     assertEquals(reply, RepairCodec.encodeReply(status));
     assertEquals(status, RepairCodec.decodeReply(reply));
@@ -160,7 +184,8 @@ class RepairCodecTest {
         new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.INCOMPLETE, false);
     RepairReply restored = incomplete.withLoss(Optional.of(new Loss(Loss.Cause.RESTORED, 7)));
     String status = "fe000304" + HISTORY_HEX + "ac0202" + "0300";
-    Bytes reply = Bytes.fromHex(status + "f757434e0108" + "0100" + "00" + "0000" + "010107");
+    Bytes reply =
+        Bytes.fromHex(status + "f757434e010a" + "0100" + "00" + "0000" + "0100" + "010107");
     Bytes oldReply = Bytes.fromHex(status + "f757434e0105" + "0100" + "00" + "0000");
 
     assertEquals(reply, RepairCodec.encodeReply(restored));

@@ -18,6 +18,7 @@ class RecordAttacksTest {
   private static final Set<Class<?>> READS =
       Set.of(
           ReplicaRequest.Read.class,
+          ReplicaRequest.ReadPage.class,
           ReplicaRequest.ReadKey.class,
           ReplicaRequest.ListKeys.class,
           ReplicaRequest.ScanFields.class);

@@ -72,7 +72,7 @@ class CompareAndSetCoordinationTest {
     assertEquals(Outcome.APPLIED, outcomeOf(1));
     assertEquals(11, replicas.calls);
     assertEquals(Outcome.CONFLICT, outcomeOf(3));
- assertEquals(17, replicas.calls);
+    assertEquals(17, replicas.calls);
     assertEquals(5, holders("by 1"));
   }
 
@@ -175,8 +175,8 @@ class CompareAndSetCoordinationTest {
     switchThreeOperators();
     replicas.store(LOCK, value("stale", -FIVE_MINUTES_MICROS), 0);
 
- assertEquals(Outcome.APPLIED, outcomeOf(1));
- assertEquals(3, holders("by 1"));
+    assertEquals(Outcome.APPLIED, outcomeOf(1));
+    assertEquals(3, holders("by 1"));
   }
 
   @Test

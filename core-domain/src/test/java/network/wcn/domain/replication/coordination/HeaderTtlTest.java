@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.MapDraft;
@@ -17,10 +16,11 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapState;
-import network.wcn.domain.record.MapTtl;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,7 +81,9 @@ class HeaderTtlTest {
     replicas.clocksAheadMillis.putAll(Map.of(0, 900, 1, 900));
     replicas.stop(3, 4);
 
-    long _ = hash.hcard();
+    var count = new Operation.HCard(ReplicatedMap.KEY);
+    assertThat(replicas.run(count, context -> Coordinations.of(count, context)))
+        .isEqualTo(StorageResponse.of(ReplicaClocks.DISAGREEMENT));
     replicas.clocksAheadMillis.clear();
     hash.update(map -> map.expire(hash.in(100)));
 
@@ -216,12 +218,14 @@ class HeaderTtlTest {
     assertThat(replicas.stores.getFirst()).isEmpty();
   }
 
-
   @Test
   void aDefaultTtlIsKeptInTheHeaderAndGrowsWithEveryWrite() {
     hash.fill(size, Expiration.ofDefault(replicas.now + DAY));
     hash.update(map -> map.field("a").set(Bytes.empty(), Expiration.ofDefault(replicas.now + DAY)));
-    assertThat(replicas.stores.getFirst()).hasEntrySatisfying(ReplicatedMap.field("a"), stored -> assertThat(stored.header().expiration()).isEqualTo(Expiration.NEVER));
+    assertThat(replicas.stores.getFirst())
+        .hasEntrySatisfying(
+            ReplicatedMap.field("a"),
+            stored -> assertThat(stored.header().expiration()).isEqualTo(Expiration.NEVER));
     assertThat(hash.read(MapDraft::expiration)).isEqualTo(Expiration.NEVER);
 
     replicas.now += DAY / 2;
@@ -242,11 +246,6 @@ class HeaderTtlTest {
 
     assertThat(hash.hget("f0")).isPresent();
   }
-
-
-
-
-
 
   @Test
   void theExpiryOfOtherFieldsIsNoConflict() {
@@ -320,12 +319,11 @@ class HeaderTtlTest {
 
     hash.update(map -> map.expire(Expiration.ofDefault(replicas.now + DAY)));
     replicas.now += 2 * DAY;
- assertThat(hash.hget("f0")).isPresent();
+    assertThat(hash.hget("f0")).isPresent();
 
- replicas.now += 4 * DAY;
- assertThat(hash.hcard()).isZero();
+    replicas.now += 4 * DAY;
+    assertThat(hash.hcard()).isZero();
   }
-
 
   @Test
   void aSetStaysASetIfItsTtlChangeEndsAfterTheFirstCommit() {
@@ -338,12 +336,11 @@ class HeaderTtlTest {
 
     boolean _ = hash.store(hash.draft(Wanted.NOTHING, map -> map.expire(hash.in(9 * DAY))));
     replicas.stop();
- assertThat(hash.<Boolean>read(MapDraft::isSet)).isTrue();
+    assertThat(hash.<Boolean>read(MapDraft::isSet)).isTrue();
 
- replicas.now += 2 * DAY;
- assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
+    replicas.now += 2 * DAY;
+    assertThat(hash.<Boolean>read(map -> map.exists() && !map.isSet())).isFalse();
   }
-
 
   @Test
   void aDeleteIncludesACompareAndSetThatHasOutbidIt() {
@@ -545,5 +542,4 @@ class HeaderTtlTest {
 
     assertThat(hash.store(overtaken)).isFalse();
   }
-
 }

@@ -28,6 +28,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -450,5 +451,25 @@ class KeyCoordinationTest {
 
     assertEquals(Refusal.Kind.NO_ATOMIC_KEYS, replicas.refusalOf(update).kind());
     assertThat(replicas.stores).allMatch(Map::isEmpty);
+  }
+
+  /** The log has only the value's version, so two replicas refuse the first commit. */
+  @Test
+  void aRenewalBringsItsValueToAQuorumThatHasMissedIt() {
+    ReplicatedMap hash = new ReplicatedMap();
+    RecordKey field = ReplicatedMap.field("f0");
+    Expiration later = hash.in(900);
+    hash.fill(1, hash.in(10));
+    KeyDraft renewal = hash.draft(Wanted.NOTHING, map -> map.field("f0").expire(later));
+    hash.replicas.stores.subList(3, 5).forEach(store -> store.remove(field));
+    hash.replicas.isLost =
+        ask -> ask.request() instanceof ReplicaRequest.Commit && ask.replica() < 2;
+
+    assertThat(hash.store(renewal)).isTrue();
+
+    hash.replicas.stop(0, 1);
+    hash.replicas.now += 20;
+    assertThat(hash.hget("f0")).map(LiveRecord::expiration).contains(later);
+    assertThat(hash.replicas.stores.get(4).get(field).payload().toUtf8()).isEqualTo("v");
   }
 }

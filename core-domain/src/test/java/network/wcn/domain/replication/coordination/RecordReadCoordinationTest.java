@@ -1,6 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
@@ -21,8 +19,11 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordReadCoordinationTest {
   private static final Operation.Get GET =
@@ -169,9 +170,9 @@ class RecordReadCoordinationTest {
     assertFalse(group.isAnswered());
 
     group.wake();
- group.deliver(1, 2, 3);
+    group.deliver(1, 2, 3);
 
- assertEquals(found(record), group.answer());
+    assertEquals(found(record), group.answer());
   }
 
   @Test
@@ -182,9 +183,9 @@ class RecordReadCoordinationTest {
     group.begin(GET);
     group.deliver(0, 2, 1, 3);
     assertFalse(group.isAnswered());
- group.deliver(1, 2, 3);
+    group.deliver(1, 2, 3);
 
- assertEquals(found(record), group.answer());
+    assertEquals(found(record), group.answer());
   }
 
   @Test
@@ -327,12 +328,15 @@ class RecordReadCoordinationTest {
   }
 
   @Test
-  void aRecordLivesWhileTheClocksThatHaveAnsweredDisagree() {
+  void aReadFailsWhileTheClocksThatHaveAnsweredDisagreeOnAnExpiry() {
     group.store(KEY, value("v", 1), 0, 1, 2, 3, 4);
     group.replicas.clocksAheadMillis.put(0, 2_000_000);
     group.kill(3, 4);
 
-    assertEquals(found(value("v", 1)), group.run(GET));
+    group.begin(GET);
+    group.settle();
+
+    assertEquals(ReplicaClocks.DISAGREEMENT, group.refusal());
   }
 
   @Test

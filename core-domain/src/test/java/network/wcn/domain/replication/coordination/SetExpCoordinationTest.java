@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import network.wcn.domain.replication.ReplicaRequest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.expired;
@@ -12,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
@@ -19,6 +19,10 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -111,7 +115,10 @@ class SetExpCoordinationTest {
     assertAllHold(key, extended(value("v", 2)));
     assertEquals(
         List.of(3, 4),
-        group.sent().stream().filter(ask -> ask.request() instanceof ReplicaRequest.Repair).map(CoordinatorEffect.Ask::replica).toList());
+        group.sent().stream()
+            .filter(ask -> ask.request() instanceof ReplicaRequest.Repair)
+            .map(CoordinatorEffect.Ask::replica)
+            .toList());
   }
 
   @Test
@@ -146,5 +153,24 @@ class SetExpCoordinationTest {
     setExp(single());
 
     assertEquals(Refusal.diskFull(), group.refusal());
+  }
+
+  @Test
+  void aReplicaRefusesTheRenewalOfAValueThatItLacksAndStoresNothing() {
+    group.store(single(), value("older", 1), 0);
+    var renewal =
+        new StorageRequest(
+            new Operation.SetExp(single(), LATER, version(9)),
+            OptionalLong.empty(),
+            Optional.of(new RequestTrailer.Write(/* allowsLongLifetime= */ false, version(2))));
+
+    for (int replica : List.of(0, 1)) {
+      assertEquals(
+          StorageResponse.of(Refusal.Kind.LACKS_VALUE.refusal()),
+          group.replicas.serve(replica, renewal));
+    }
+
+    assertEquals(Optional.of(value("older", 1)), group.stored(0, single()));
+    assertEquals(Optional.empty(), group.stored(1, single()));
   }
 }

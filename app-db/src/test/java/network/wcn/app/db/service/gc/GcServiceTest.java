@@ -161,14 +161,14 @@ class GcServiceTest {
   }
 
   @Test
-  void whatAnOlderReleaseHasPurgedMeanwhileCounts() throws IOException {
+  void whatTheEngineHasPurgedDoesNotRaiseTheGcHorizon() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
       GcFile.save(shop.database, GcState.lastUsedAt(TestDatabase.NOON));
     }
     RetentionClock.load(directory.resolve("rocksdb"), () -> START * 1_000_000).save();
 
     try (TestDatabase shop = new TestDatabase(directory)) {
-      assertThat(GcFile.read(shop.database, shop.store).gcHorizonSeconds()).isEqualTo(START);
+      assertThat(GcFile.read(shop.database, shop.store).gcHorizonSeconds()).isZero();
     }
   }
 }

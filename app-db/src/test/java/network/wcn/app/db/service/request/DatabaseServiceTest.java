@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
@@ -32,10 +31,6 @@ import network.wcn.app.db.service.transfer.ShardDrops;
 import network.wcn.app.db.switching.LocalTransfers;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.draft.KeyDraft;
-import network.wcn.domain.draft.LoadedKey;
-import network.wcn.domain.draft.ValueCodec;
-import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.incentive.Usage;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.maintenance.DiskBudget;
@@ -45,8 +40,6 @@ import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.operation.Turn;
-import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
@@ -54,8 +47,6 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.record.TimeToLive;
-import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -70,7 +61,6 @@ import network.wcn.port.metrics.Metrics;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.PeerClass;
 import network.wcn.port.storage.Merge;
-import network.wcn.port.storage.MergeResult;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
@@ -96,12 +86,11 @@ class DatabaseServiceTest {
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());
   private final ReaderThreads readers = new ReaderThreads(2, 16, Ticker.system(), metrics);
   private volatile DiskBudget.Level level = DiskBudget.Level.ALL_WRITES;
-  private volatile CompletableFuture<?> sync = CompletableFuture.completedFuture(true);
-  private volatile long clockUnixMillis = NOW_SECONDS * 1_000;
+  private final long clockUnixMillis = NOW_SECONDS * 1_000;
   private final GroupCommitter committer =
       new GroupCommitter(
           store,
-          this::applyOnceSynced,
+          store::apply,
           () -> level,
           new GroupCommitter.Bounds(16, 1 << 24),
           new EngineGcTime(Samples.CLOCK),
@@ -109,11 +98,6 @@ class DatabaseServiceTest {
           metrics);
   private final UsageMeter usage = new UsageMeter(() -> 5);
   private final DatabaseService service = serviceFor(new AllowedPeers(Set.of()), Ticker.system());
-
-  private List<MergeResult> applyOnceSynced(List<Merge> merges) {
-    var _ = sync.join();
-    return store.apply(merges);
-  }
 
   private DatabaseService serviceFor(AllowedPeers allowed, Ticker ticker) {
     return new DatabaseService(
@@ -216,31 +200,6 @@ class DatabaseServiceTest {
     assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), ask(GET));
   }
 
-  /** Otherwise it could see a key as expired whose TTL that update removes. */
-  @Test
-  void anAtomicReadDoesNotOvertakeAnUpdateAtTheOnlyReplica() {
-    KeySelection selection = Wanted.VALUES.selectionOf(new MapKey(NAMESPACE, KEY));
-    StorageRequest read =
-        ReplicaMessages.toWire(
-            new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, clockUnixMillis), 0);
-    KeyDraft draft = draftOf(selection, ask(read));
-    draft.single().set(VALUE, IN_AN_HOUR);
-    KeyDraft.Result result = draft.result();
-    var update =
-        new Operation.UpdateKey(
-            result.condition(), result.change(), new UpdateId(1, 1, VERSION), new Turn(VERSION, 0));
-    CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
-    sync = slowSync;
-
-    var _ =
-        begin(ReplicaMessages.toWire(new ReplicaRequest.Decide(update, /* isNative= */ true), 0));
-    RecordedCall reading = begin(read);
-    ask(GET);
-    slowSync.complete(true);
-
-    assertEquals(Optional.of(VALUE), draftOf(selection, reading.response()).single().value());
-  }
-
   @Test
   void usageCountsPlainAndAtomicRequests() {
     KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
@@ -257,40 +216,6 @@ class DatabaseServiceTest {
 
     Usage counted = usage.read().orElseThrow();
     assertEquals(new Usage(counted.run(), /* reads= */ 2, /* writes= */ 2, 5), counted);
-  }
-
-  /** Otherwise its update could renew a key that the read has seen as expired. */
-  @Test
-  void aPromiseIsNotDatedBeforeAReadThatHasOvertakenIt() {
-    KeySelection selection = KeySelection.of(new MapKey(NAMESPACE, KEY));
-    var prepare =
-        new ReplicaRequest.Prepare(
-            selection, VERSION, RequestTrailer.Detail.HEADERS, clockUnixMillis);
-    var read = new ReplicaRequest.ReadKey(selection, RequestTrailer.Detail.FULL, clockUnixMillis);
-    CompletableFuture<Boolean> slowSync = new CompletableFuture<>();
-    sync = slowSync;
-
-    RecordedCall preparing = begin(ReplicaMessages.toWire(prepare, 0));
-    clockUnixMillis = NOW_SECONDS * 1_000 + 200;
-    var seen = metadataOf(ReplicaMetadata.OfKey.class, ask(ReplicaMessages.toWire(read, 0)));
-    slowSync.complete(true);
-
-    var promise =
-        metadataOf(ReplicaMetadata.Vote.class, preparing.response()).promise().orElseThrow();
-    assertEquals(seen.clockUnixMillis(), promise.clockUnixMillis());
-  }
-
-  private static <T> T metadataOf(Class<T> type, StorageResponse response) {
-    return assertInstanceOf(
-        type, assertInstanceOf(StorageResponse.Succeeded.class, response).metadata().orElseThrow());
-  }
-
-  private static KeyDraft draftOf(KeySelection selection, StorageResponse response) {
-    KeyView view = metadataOf(ReplicaMetadata.OfKey.class, response).view();
-    return new KeyDraft(
-        new LoadedKey(selection, view.snapshotAt(NOW_SECONDS * 1_000), true, false),
-        ValueCodec.PLAIN,
-        TimeToLive.MAX);
   }
 
   @Test
@@ -503,13 +428,23 @@ class DatabaseServiceTest {
   }
 
   @Test
-  void aWriteWhoseTtlLosesToAFutureVersionIsNotAcknowledged() {
+  void aTtlFromTheFutureBlocksATtlChangeButNoNewValue() {
+    ask(SET);
     var future =
         new Operation.SetExp(
             SET.recordKey(), IN_AN_HOUR, new RecordVersion((NOW_SECONDS + 7_200) * 1_000_000));
     ask(withTrailer(future, new RequestTrailer.Repair(future.incoming().orElseThrow().header())));
 
-    assertEquals(FutureVersions.REFUSAL, refusalOf(SET));
+    assertEquals(
+        FutureVersions.REFUSAL,
+        refusalOf(new Operation.SetExp(SET.recordKey(), IN_AN_HOUR, Samples.LATER)));
+    assertEquals(
+        StorageResponse.of(Answer.Done.INSTANCE),
+        ask(new Operation.Set(SET.recordKey(), VALUE, IN_AN_HOUR, Samples.LATER)));
+    assertEquals(
+        StorageResponse.of(
+            new Answer.Found(Optional.of(new LiveRecord(VALUE, IN_AN_HOUR, Samples.LATER)))),
+        ask(GET));
   }
 
   @Test

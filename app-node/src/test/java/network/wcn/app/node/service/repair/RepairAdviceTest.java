@@ -49,7 +49,7 @@ class RepairAdviceTest {
   }
 
   @Test
-  void aReplicaThatHoldsUpGcIsNamedWithTheCostAndTheTimeLeft() throws IOException {
+  void aReplicaThatHoldsUpGcIsNamedWithTheCostAndTheCommands() throws IOException {
     RepairAdvice advice =
         of(
             "{'held_bytes': 4200000, 'peers': [{'name': 'b', 'state': 'ok'},"
@@ -58,6 +58,6 @@ class RepairAdviceTest {
     assertThat(advice.adviceOnLaggingReplicas())
         .singleElement()
         .asString()
-        .contains("waiting for c", "5 MB", "replace it", "24 hours");
+        .contains("waiting for c", "5 MB", "wcn network replace", "wcn network remove");
   }
 }

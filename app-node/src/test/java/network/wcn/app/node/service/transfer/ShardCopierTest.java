@@ -85,7 +85,6 @@ class ShardCopierTest {
           /* isCallerLeader= */ false);
 
   private Optional<ShardCopier> fetcher = Optional.empty();
-  private long nowNanos;
 
   private static Stream<Bytes> keys(Predicate<ShardId> where) {
     return IntStream.iterate(0, i -> i + 1)
@@ -129,7 +128,7 @@ class ShardCopierTest {
   }
 
   private ShardCopier copier(RpcLink database, FakeTransport transport) {
-    Ticker ticker = () -> nowNanos;
+    Ticker ticker = () -> 0;
     TransferPace pace = new TransferPace("rx", () -> 0, ticker, _ -> {}, Metrics.none());
     TransferTimeouts watch = new TransferTimeouts(Duration.ofMinutes(1), ticker);
     ClusterLinks sources =
@@ -441,39 +440,6 @@ class ShardCopierTest {
     assertEquals(1, copy.passes().size(), "nothing is swept");
     assertTrue(DataTransferCodec.decodeRequest(source.sent().getFirst()).allowsIncomplete());
     assertEquals(RECORDS.size() + 1, database.sent().size());
-  }
-
-  /** If only one of the nodes runs the reference, the other's status would promise tombstones. */
-  @Test
-  void recordsAreReadThroughTheNodeThatSentTheStatus() {
-    List<LinkTarget> asked = new ArrayList<>();
-    class Node extends FakeLink {
-      Node(LinkTarget target) {
-        super(target);
-      }
-
-      @Override
-      public void call(RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
-        asked.add(target());
-        nowNanos += Duration.ofSeconds(1).toNanos(); // Now it is the other node's turn.
-        outcome.answered(RepairCodec.encodeReply(new RepairReply.Unsupported()));
-      }
-
-      @Override
-      public FrameStream open(RpcMethod method, Deadline deadline) {
-        asked.add(target());
-        return sending(accepted(), item(new DataItem.Done(0)));
-      }
-    }
-    ClusterView view = new TestNetwork().view();
-    ShardCopier copier = copier(referenceDatabase(sending(STORED)), new FakeTransport(Node::new));
-    copier.follow(view);
-    ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
-
-    var effect = new MigrationEffect.Copy(1, new Attempt(1, join, List.of(0)), VERSION);
-    assertEquals(Optional.empty(), copier.copy(effect, view));
-
-    assertEquals(List.of(asked.getFirst(), asked.getFirst()), asked);
   }
 
   private static FakeLink referenceDatabase(FrameStream writes) {

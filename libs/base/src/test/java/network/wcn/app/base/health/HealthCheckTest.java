@@ -30,8 +30,8 @@ class HealthCheckTest {
           CERTIFICATE_EXPIRED  | 1.0E7    | 2e+7     | wcn_app_certificate_expiry_timestamp_seconds ?
           CERTIFICATE_EXPIRING | 10000001 | 11209600 | wcn_app_certificate_expiry_timestamp_seconds ?
           NOT_CAUGHT_UP        | 0        | NaN      | wcn_node_caught_up ?
-          TOMBSTONE_GC_HELD_UP | 14       | 1        | wcn_node_repair_missed_rounds{name="a b"} ?
-          REPLICA_GIVEN_UP     | 15       | 0        | wcn_node_repair_missed_rounds ?
+          TOMBSTONE_GC_HELD_UP | 900      | 1        | wcn_node_repair_missed_rounds{name="a b"} ?
+          DATA_LOST            | 1        | 0        | wcn_node_lost_replica{name="a b"} ?
           DISK_NEARLY_FULL     | 14       | 15       | wcn_disk_available_space ?; wcn_disk_total_space 100
           QUOTA_NEARLY_FULL    | a        | b        | wcn_namespace_bytes{client="?"} 91; wcn_namespace_max_bytes{client="a"} 100
           REGION_UNREACHABLE   | 1        | 0        | wcn_node_region_reachable_operators 0; wcn_node_region_operators ?
