@@ -79,6 +79,11 @@ groups:
         expr: wcn_disk_oldest_call_seconds >= 15 or increase(wcn_disk_stalls[10m]) > 0
         annotations:
           summary: "The disk of {{ $labels.instance }} has not responded for 15 s or more. See docs/operate/recovery.md#full-or-failing-disks."
+      - alert: WcnClockOff
+        expr: abs(wcn_node_clock_behind_seconds) > 0.8
+        for: 5m
+        annotations:
+          summary: "The clock of {{ $labels.instance }} is {{ $value | humanizeDuration }} off."
       - alert: WcnDiskNearlyFull
         expr: wcn_disk_available_space / wcn_disk_total_space < 0.15
         for: 10m

@@ -13,6 +13,9 @@ import network.wcn.domain.api.ClusterMethod;
 public final class FeatureList {
   private static final String RELEASE_PREFIX = "release-";
 
+  /** Listed while a database may hold a copy that the majority has outvoted in compatible mode. */
+  public static final String UNSETTLED = "unsettled";
+
   private FeatureList() {}
 
   /**

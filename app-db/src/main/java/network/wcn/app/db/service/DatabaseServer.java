@@ -20,6 +20,7 @@ import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.base.http.HealthRoutes;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.http.Readiness;
+import network.wcn.app.base.http.Unready;
 import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.base.lifecycle.ServedPorts;
 import network.wcn.app.base.lifecycle.StartException;
@@ -37,6 +38,7 @@ import network.wcn.app.db.service.transfer.CompletenessTracker;
 import network.wcn.app.db.settings.DatabaseSettings;
 import network.wcn.app.db.store.DiskSpace;
 import network.wcn.app.db.store.FinalizedRelease;
+import network.wcn.app.db.store.LastUse;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.app.db.store.SavedReplica;
 import network.wcn.app.db.store.StoreListener;
@@ -133,7 +135,7 @@ public final class DatabaseServer {
     DiskWatchdog disk = lifecycle.closing("disk watchdog", parts.health().watchdog());
     disk.start(settings.storage().directory());
     openStore(parts);
-    monitorStore(parts, lifecycle);
+    monitorStore(parts, lifecycle, readiness);
 
     ReaderThreads readers = parts.readers();
     parts.accounting().start();
@@ -154,6 +156,9 @@ public final class DatabaseServer {
     space = Optional.of(parts.store().space());
     missing = Optional.of(parts.store().missing());
     rebuildIfGivenUp(parts);
+    if (parts.gc().state().isOnlyReplica()) {
+      parts.store().lastUse().awaitClock();
+    }
     parts.gc().tick();
     parts.gc().exportTo(metrics);
   }
@@ -176,7 +181,7 @@ public final class DatabaseServer {
    * Starts the background checks. The health check and the self-repair are created before the
    * store, but must be closed before it, so they are registered with the lifecycle only here.
    */
-  private static void monitorStore(DatabaseParts parts, Lifecycle lifecycle) {
+  private static void monitorStore(DatabaseParts parts, Lifecycle lifecycle, Readiness readiness) {
     StoreHealth health = lifecycle.closing("store watch", parts.health());
     InstanceGuard guard = parts.instanceGuard();
     CompletenessTracker completeness = parts.completeness();
@@ -184,6 +189,10 @@ public final class DatabaseServer {
     completeness.updateReadiness();
     health.runEverySecond(completeness::updateReadiness);
     health.runEverySecond(guard::updateReadiness);
+    LastUse lastUse = parts.store().lastUse();
+    Runnable checkClock = () -> readiness.set(Unready.CLOCK_SET_BACK, lastUse.secondsBehind() > 0);
+    checkClock.run();
+    health.runEverySecond(checkClock);
     health.runEverySecond(parts.gc()::tick);
     parts.scrubber().start();
     lifecycle.closing("self-repair", parts.selfRepair()).start(parts.store());

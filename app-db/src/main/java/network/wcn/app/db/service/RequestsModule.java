@@ -199,6 +199,6 @@ final class RequestsModule {
             "repairs",
             new RepairRequests(
                 storage, store, gc, finalized, committer, signatures, live::isUnderWay));
-    return lifecycle.closing("claims", new GuardedService(repairs, guard));
+    return lifecycle.closing("claims", new GuardedService(repairs, guard, store.lastUse()));
   }
 }

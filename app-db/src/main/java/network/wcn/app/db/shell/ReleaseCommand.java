@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
           + " records that the database lacks. Use it when doctor reports that replicas have"
           + " lost data and you have no backup, or that the rebuild is waiting for operators that"
           + " will not come back; by then it has copied from all the others. Works whether or not"
-          + " the server is running."
+          + " the server is running.",
+      "It also confirms the clock of a single machine that reports clock_set_back."
     })
 final class ReleaseCommand implements Runnable {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -56,6 +57,7 @@ final class ReleaseCommand implements Runnable {
         try (RestorableStore store = open.get()) {
           boolean wasIncomplete = !store.missing().replica().hasNoMissingShards();
           store.missing().release();
+          store.lastUse().confirmClock();
           adopt(database.directory(), wasIncomplete);
         }
       } else {

@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ManifestFile {
   private static final Logger log = LoggerFactory.getLogger(ManifestFile.class);
-  private static final long USE_INTERVAL_SECONDS = 60;
 
   private final Path directory;
   private final CommitFile commits;
@@ -162,11 +161,13 @@ public final class ManifestFile {
     return actedAtSeconds.accumulateAndGet(nowUnixSeconds, Math::max);
   }
 
-  /** Records that the database is in use, and saves what has changed. Call it every second. */
-  synchronized void tick(long nowUnixSeconds) {
-    if (Math.abs(nowUnixSeconds - current.usedAtSeconds()) >= USE_INTERVAL_SECONDS) {
-      current = current.withTimes(nowUnixSeconds, current.actedAtSeconds());
-    }
+  /** Notes the time of the database's latest use, which the next {@link #tick} saves. */
+  synchronized void noteUse(long nowUnixSeconds) {
+    current = current.withTimes(nowUnixSeconds, current.actedAtSeconds());
+  }
+
+  /** Saves what has changed. Call it every second. */
+  synchronized void tick() {
     boolean _ = trySave();
   }
 

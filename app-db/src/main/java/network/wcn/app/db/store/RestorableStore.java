@@ -76,6 +76,10 @@ public final class RestorableStore implements CopyableStore {
     return files.missing;
   }
 
+  public LastUse lastUse() {
+    return files.lastUse;
+  }
+
   public ManifestFile manifest() {
     return files.manifest;
   }

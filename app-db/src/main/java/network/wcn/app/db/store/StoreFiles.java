@@ -28,6 +28,7 @@ final class StoreFiles {
 
   final ManifestFile manifest;
   final SavedReplica missing;
+  final LastUse lastUse;
   final CommitFile commits;
 
   private final StoreEngine engine;
@@ -46,6 +47,7 @@ final class StoreFiles {
     this.current = opened.store();
     this.manifest = new ManifestFile(directory, commits, opened.manifest());
     this.missing = new SavedReplica(manifest, clock);
+    this.lastUse = new LastUse(manifest, clock);
     // A leftover request was meant for an earlier server process.
     new ReleaseRequest(directory).withdraw();
     resume(opened);
@@ -80,9 +82,11 @@ final class StoreFiles {
     ReleaseRequest request = new ReleaseRequest(directory);
     if (request.isWaiting()) {
       missing.release();
+      lastUse.confirmClock();
       request.withdraw();
     }
-    manifest.tick(clock.unixSeconds());
+    lastUse.tick();
+    manifest.tick();
     commits.sync();
   }
 

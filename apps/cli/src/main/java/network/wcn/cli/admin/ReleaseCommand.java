@@ -10,7 +10,7 @@ import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.ContractOptions;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.cli.contract.RequiredReleaseOptions;
-import network.wcn.cli.probe.ReleaseCheck;
+import network.wcn.cli.probe.FinalizeCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.release.NetworkReleases;
@@ -51,9 +51,9 @@ final class ReleaseCommand extends CommandGroup {
       })
   void finalizeRelease(
       @Mixin ChangeOptions contract,
-      @Option(names = "--force", description = ReleaseCheck.FORCE) boolean isForced) {
+      @Option(names = "--force", description = FinalizeCheck.FORCE) boolean isForced) {
     contract.change(session -> {
-      ReleaseCheck.requireToFinalize(session, isForced);
+      FinalizeCheck.require(session, isForced, contract.output());
       return change(session, old -> old.finalizing(BuildVersion.current().release()));
     });
   }

@@ -20,7 +20,7 @@ import network.wcn.cli.incentive.IncentiveSession;
 import network.wcn.cli.incentive.IncentivesCommand;
 import network.wcn.cli.incentive.ProposingGroup;
 import network.wcn.cli.incentive.Transactions;
-import network.wcn.cli.probe.ReleaseCheck;
+import network.wcn.cli.probe.FinalizeCheck;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.AdmissionRules;
@@ -125,14 +125,14 @@ final class ProposeCommand extends CommandGroup implements ProposingGroup {
   void finalizeRelease(
       @Mixin ChangeOptions change,
       @Mixin IncentiveOptions incentives,
-      @Option(names = "--force", description = ReleaseCheck.FORCE) boolean isForced) {
+      @Option(names = "--force", description = FinalizeCheck.FORCE) boolean isForced) {
     propose(
         change,
         incentives,
         session -> {
           change.runAt(
               session.openNetwork().cluster(),
-              cluster -> ReleaseCheck.requireToFinalize(cluster, isForced));
+              cluster -> FinalizeCheck.require(cluster, isForced, change.output()));
           return releaseCalls(session, old -> old.finalizing(BuildVersion.current().release()));
         });
   }

@@ -8,6 +8,7 @@ import network.wcn.cli.contract.ContractSession;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
 
 /** Sends the same request to all nodes of the given operators, concurrently. */
 public final class ListedNodes {
@@ -35,6 +36,16 @@ public final class ListedNodes {
 
   private ListedNodes() {}
 
+  /** Returns the nodes of operators that the caller has read from {@code view}. */
+  static List<Node> of(ContractView view, List<NodeOperator> operators) {
+    return operators.stream()
+        .flatMap(operator ->
+            operator.nodes().stream()
+                .map(node ->
+                    new Node(view.slotOf(operator.id()).orElseThrow(), operator.name(), node)))
+        .toList();
+  }
+
   /**
    * Returns the non-empty replies in the order of the nodes. Contacts no node, and returns an empty
    * list, if the cluster key is not confirmed.
@@ -44,13 +55,15 @@ public final class ListedNodes {
     if (!session.mayAskNodes()) {
       return List.of();
     }
-    List<Node> nodes =
-        slots.stream()
-            .flatMap(slot ->
-                session.operatorAt(slot).orElseThrow().nodes().stream()
-                    .map(node -> new Node(slot, session.label(slot), node)))
-            .toList();
-    return ask(session.view(), nodes, request);
+    return ask(session.view(), of(session, slots), request);
+  }
+
+  static List<Node> of(ContractSession session, List<Integer> slots) {
+    return slots.stream()
+        .flatMap(slot ->
+            session.operatorAt(slot).orElseThrow().nodes().stream()
+                .map(node -> new Node(slot, session.label(slot), node)))
+        .toList();
   }
 
   /** Returns the non-empty replies in the order of {@code nodes}. */

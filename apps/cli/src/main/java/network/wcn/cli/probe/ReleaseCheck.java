@@ -7,15 +7,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import network.wcn.app.base.command.CommandException;
-import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.cli.contract.ContractSession;
 import network.wcn.client.NodeProbe;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
-import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.port.rpc.LinkException;
-import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Asks nodes whether they and their databases meet a {@link ReleaseRequirement}.
@@ -23,24 +20,8 @@ import network.wcn.wire.onchain.ReleaseSettings;
  * @param mayBeDown whether to skip nodes that do not reply
  */
 public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
-  /** The description of {@code --force} where a release is finalized. */
-  public static final String FORCE =
-      "Skip nodes that are unreachable. If they run an earlier release, they must be upgraded before they start again.";
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-  /**
-   * Fails unless all members run this program's release. Does nothing if that release is already
-   * finalized.
-   */
-  public static void requireToFinalize(ContractSession session, boolean mayBeDown) {
-    Release release = BuildVersion.current().release();
-    if (ReleaseSettings.in(session.view().settings()).canFinalize(release)) {
-      session.requireConfirmedKey();
-      new ReleaseCheck(ReleaseRequirement.toFinalize(release), mayBeDown)
-          .require(session, allSlots(session), "finalizing");
-    }
-  }
+  static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /**
    * Returns the slots of all operators, including those without data, which still coordinate
@@ -69,13 +50,10 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
     requireFewSkipped(session.view(), skippedSlots);
   }
 
-  /**
-   * Fails unless all nodes of these operators, which the caller has read from {@code view}, meet
-   * the requirement.
-   */
-  public void require(ContractView view, List<NodeOperator> operators, String purpose) {
+  /** Fails unless all these nodes meet the requirement. */
+  void require(ContractView view, List<ListedNodes.Node> nodes, String purpose) {
     Set<Integer> skippedSlots = ConcurrentHashMap.newKeySet();
-    failIfAny(problems(view, operators, skippedSlots), purpose);
+    failIfAny(problems(view, nodes, skippedSlots), purpose);
     requireFewSkipped(view, skippedSlots);
   }
 
@@ -93,19 +71,11 @@ public record ReleaseCheck(ReleaseRequirement requirement, boolean mayBeDown) {
    * Returns a sentence for each node of these operators that is not known to meet the requirement.
    */
   public List<String> problems(ContractView view, List<NodeOperator> operators) {
-    return problems(view, operators, ConcurrentHashMap.newKeySet());
+    return problems(view, ListedNodes.of(view, operators), ConcurrentHashMap.newKeySet());
   }
 
   private List<String> problems(
-      ContractView view, List<NodeOperator> operators, Set<Integer> skippedSlots) {
-    List<ListedNodes.Node> nodes =
-        operators.stream()
-            .flatMap(operator ->
-                operator.nodes().stream()
-                    .map(node ->
-                        new ListedNodes.Node(
-                            view.slotOf(operator.id()).orElseThrow(), operator.name(), node)))
-            .toList();
+      ContractView view, List<ListedNodes.Node> nodes, Set<Integer> skippedSlots) {
     return ListedNodes.ask(view, nodes, (probe, node) -> ask(probe, node, skippedSlots));
   }
 

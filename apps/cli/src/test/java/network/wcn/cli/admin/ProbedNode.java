@@ -2,8 +2,10 @@ package network.wcn.cli.admin;
 
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import network.wcn.client.wiring.QuicTransports;
 import network.wcn.domain.api.Api;
@@ -33,6 +35,7 @@ final class ProbedNode implements RpcService, AutoCloseable {
   private final SecretKey key = SecretKey.random();
   private final RpcTransport transport = QuicTransports.open(key);
   private volatile List<String> features;
+  private final AtomicInteger unsettledReplies = new AtomicInteger();
   private final int port;
   private volatile Supplier<ContractView> view;
 
@@ -58,6 +61,15 @@ final class ProbedNode implements RpcService, AutoCloseable {
     features = FeatureList.of(release, Optional.of(release));
   }
 
+  /** Reports a database that is still repairing, in the next {@code count} replies. */
+  void stayUnsettledFor(int count) {
+    unsettledReplies.set(count);
+  }
+
+  int unsettledRepliesLeft() {
+    return unsettledReplies.get();
+  }
+
   /** Serves from the present view from now on, whatever the contract says later. */
   void keepView() {
     ContractView last = view.get();
@@ -79,7 +91,11 @@ final class ProbedNode implements RpcService, AutoCloseable {
     if (call.method().equals(ClusterMethod.GET_CLUSTER_VIEW)) {
       call.answer(ClusterJson.VIEW.encode(new ApiResult.Ok<>(view.get())));
     } else if (!features.isEmpty()) {
-      call.answer(ClusterJson.FEATURES.encode(features));
+      List<String> listed = new ArrayList<>(features);
+      if (unsettledReplies.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+        listed.add(FeatureList.UNSETTLED);
+      }
+      call.answer(ClusterJson.FEATURES.encode(listed));
     } else {
       call.fail();
     }

@@ -13,6 +13,7 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.harness.Extended;
 import network.wcn.wire.onchain.ReleaseSettings;
 import org.junit.jupiter.api.AfterEach;
@@ -114,9 +115,32 @@ class ReleaseCommandTest {
     assertRefused("admin release require " + arguments + " --yes", message);
   }
 
+  @Test
+  void compatibleModeEndsOnlyOnceEveryDatabaseHasBeenRepaired() {
+    sixth.upgradeTo(CURRENT);
+    sixth.stayUnsettledFor(6);
+
+    assertDone("admin release finalize --yes");
+
+    assertThat(sixth.unsettledRepliesLeft()).isZero();
+  }
+
+  @Extended
+  @Test
+  void forceSkipsNobodyInCompatibleMode() {
+    sixth.close();
+
+    assertRefused("admin release finalize --force --yes", "is unreachable");
+  }
+
   @Extended
   @Test
   void forceSkipsNoMajorityOfAShard() {
+    network.submit(
+        OWNER,
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(
+                network.view().settings(), releases().finalizing(ReleaseFence.PREVIOUS))));
     upgraded.close();
     sixth.upgradeTo(CURRENT);
 

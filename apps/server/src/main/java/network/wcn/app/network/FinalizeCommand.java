@@ -5,12 +5,11 @@ import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.environment.BuildVersion;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.running.RunningNetwork;
-import network.wcn.cli.probe.ReleaseCheck;
+import network.wcn.cli.probe.FinalizeCheck;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
-import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.onchain.ReleaseSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,7 +25,7 @@ import picocli.CommandLine.Option;
 final class FinalizeCommand implements Runnable {
   @Mixin private DirectoryOptions options = new DirectoryOptions();
 
-  @Option(names = "--force", description = ReleaseCheck.FORCE)
+  @Option(names = "--force", description = FinalizeCheck.FORCE)
   private boolean isForced;
 
   @Override
@@ -53,8 +52,7 @@ final class FinalizeCommand implements Runnable {
     if (!releases.canFinalize(release)) {
       return Optional.empty();
     }
-    new ReleaseCheck(ReleaseRequirement.toFinalize(release), isForced)
-        .require(observed.view(), observed.operators(), "finalizing");
+    FinalizeCheck.require(observed.view(), observed.operators(), isForced, options);
     return Optional.of(
         new ContractCall.UpdateSettings(
             ReleaseSettings.appliedTo(settings, releases.finalizing(release))));

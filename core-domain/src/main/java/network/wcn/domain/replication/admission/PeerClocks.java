@@ -24,8 +24,10 @@ public final class PeerClocks {
   /** Allows for messages that are in flight for some seconds, and for ordinary clock skew. */
   public static final long TOLERANCE_SECONDS = 60;
 
+  private static final long TOLERANCE_MILLIS = TOLERANCE_SECONDS * 1_000;
+
   /** A sample is stale if another one was received this much later. */
-  private static final long STALE_SECONDS = 120;
+  private static final long STALE_MILLIS = 120_000;
 
   /** By operator slot, oldest first. */
   private final SequencedMap<Integer, Sample> samples = new LinkedHashMap<>();
@@ -33,9 +35,9 @@ public final class PeerClocks {
   /**
    * The time that an operator has reported.
    *
-   * @param startSeconds the operator's time at the moment when the ticker was 0
+   * @param startMillis the operator's time at the moment when the ticker was 0
    */
-  private record Sample(long startSeconds, long receivedAtTickerSeconds) {}
+  private record Sample(long startMillis, long receivedAtTickerMillis) {}
 
   /**
    * Returns the slot of an operator whose time counts. Only those with shards do, because an open
@@ -48,37 +50,36 @@ public final class PeerClocks {
         .findAny();
   }
 
-  /**
-   * Records an operator's time, which was received when the ticker showed {@code tickerSeconds}.
-   */
-  public void onTime(int slot, long peerUnixSeconds, long tickerSeconds) {
-    samples.putLast(slot, new Sample(peerUnixSeconds - tickerSeconds, tickerSeconds));
+  /** Records an operator's time, which was received when the ticker showed {@code tickerMillis}. */
+  public void onTime(int slot, long peerUnixMillis, long tickerMillis) {
+    samples.putLast(slot, new Sample(peerUnixMillis - tickerMillis, tickerMillis));
   }
 
   private boolean isStale(Sample sample) {
-    long lastReceivedSeconds = samples.lastEntry().getValue().receivedAtTickerSeconds();
-    return lastReceivedSeconds - sample.receivedAtTickerSeconds() > STALE_SECONDS;
+    long lastReceivedMillis = samples.lastEntry().getValue().receivedAtTickerMillis();
+    return lastReceivedMillis - sample.receivedAtTickerMillis() > STALE_MILLIS;
   }
 
-  private boolean isConfirmedByFreshSample(long ownStartSeconds) {
+  private boolean isConfirmedByFreshSample(long ownStartMillis) {
     for (Sample sample : samples.values()) {
-      if (Math.abs(sample.startSeconds() - ownStartSeconds) <= TOLERANCE_SECONDS
-          && !isStale(sample)) {
+      if (Math.abs(sample.startMillis() - ownStartMillis) <= TOLERANCE_MILLIS && !isStale(sample)) {
         return true;
       }
     }
     return false;
   }
 
-  /** Returns how many seconds the local clock is behind the network's; negative if it is ahead. */
-  public long secondsBehind(long ownUnixSeconds, long tickerSeconds) {
-    long ownStartSeconds = ownUnixSeconds - tickerSeconds;
-    boolean isConfirmed = isConfirmedByFreshSample(ownStartSeconds);
+  /**
+   * Returns how many milliseconds the local clock is behind the network's; negative if it is ahead.
+   */
+  public long millisBehind(long ownUnixMillis, long tickerMillis) {
+    long ownStartMillis = ownUnixMillis - tickerMillis;
+    boolean isConfirmed = isConfirmedByFreshSample(ownStartMillis);
     long[] offsets = new long[samples.size() + 1];
     int count = 1; // The first is our own clock, which is 0 s behind itself.
     for (Sample sample : samples.values()) {
       if (!isConfirmed || !isStale(sample)) {
-        offsets[count++] = sample.startSeconds() - ownStartSeconds;
+        offsets[count++] = sample.startMillis() - ownStartMillis;
       }
     }
     Arrays.sort(offsets, 0, count);
@@ -89,7 +90,7 @@ public final class PeerClocks {
   }
 
   /** Returns whether the local clock differs from the network's by more than the tolerance. */
-  public boolean isOwnWrong(long ownUnixSeconds, long tickerSeconds) {
-    return Math.abs(secondsBehind(ownUnixSeconds, tickerSeconds)) > TOLERANCE_SECONDS;
+  public boolean isOwnWrong(long ownUnixMillis, long tickerMillis) {
+    return Math.abs(millisBehind(ownUnixMillis, tickerMillis)) > TOLERANCE_MILLIS;
   }
 }

@@ -11,28 +11,16 @@ final class AbsenceBugs {
       List.of(
           bug(
               "tombstonesArePurgedByTheClock",
-              27,
+              0,
               "RepairHistory",
-              "peer.isReference ? ReferenceGc.NO_LIMIT : allowed",
-              "ReferenceGc.NO_LIMIT"),
+              "Peer::settledSeconds",
+              "peer -> nowUnixSeconds"),
           bug(
               "repairSkipsMissedWrites",
-              3,
+              0,
               "RepairSession",
-              "case MERGE -> missed.add(new RepairReply.Row(key, record));",
-              "case MERGE -> {}"),
-          bug(
-              "anExpiredValueAdmitsADeletedOne",
-              4,
-              "RepairSession",
-              "&& mayBeDeleted ?",
-              "&& mayBeDeleted && ours.isEmpty() ?"),
-          bug(
-              "deletedValuesAreIgnoredInMigrations",
-              100,
-              "RepairSession",
-              ".orElse(OldValues.isPastTombstoneTtl(",
-              ".orElse(!neighbours.isMigrating() && OldValues.isPastTombstoneTtl("),
+              "missed.add(new RepairReply.Row(key, record))",
+              "{}"),
           bug(
                   "anOverloadedPeerIsTakenForTheReference",
                   23,
@@ -40,19 +28,7 @@ final class AbsenceBugs {
                   "releases.isNative()",
                   "false")
               .under(Hazard.UNANSWERED_REPAIRS),
-          bug("aHiddenFieldIsNotRepaired", 4, "FieldRepair", "!clearedAt.isNone()", "false"),
-          bug(
-              "nobodyIsEverGivenUp",
-              2,
-              "RepairHistory",
-              "return missedRounds > MAX_MISSED_ROUNDS;",
-              "return false;"),
-          bug(
-              "rebuildsTrustReplicasThatWereGivenUp",
-              37,
-              "ShardCopy",
-              "OldValues.isOld(header.version(), voter.getValue())",
-              "false"));
+          bug("tombstonesAreKeptForEver", 0, "RepairHistory", "Peer::settledSeconds", "peer -> 0"));
 
   private AbsenceBugs() {}
 

@@ -34,16 +34,21 @@ final class ClockBugs {
               "false"),
           bug(
               "aRetryOverwritesALaterWrite",
-              1,
+              0,
               "Overwrite",
-              "other.id() == id || isReplacedBy(other, nowUnixSeconds)",
+              "other.id().equals(id) || isReplacedBy(other.id(), now)",
               "false"),
-          bug("futureRequestsStayInTheLog", 1, "DecisionLog", ".withoutFutureRequests(now)", ""),
+          bug(
+              "futureRequestsStayInTheLog",
+              0,
+              "KeyLog",
+              "!FutureVersions.isFarAhead(each.id.time(), now)",
+              "true"),
           bug(
               "aSecondClockCorrectionSuppressesWrites",
-              28,
+              0,
               "Overwrite",
-              "!FutureVersions.isAhead(other.requested(), nowUnixSeconds)",
+              "!FutureVersions.isAhead(other.time(), nowUnixSeconds)",
               "true"));
 
   private ClockBugs() {}

@@ -8,39 +8,39 @@ import network.wcn.simulator.world.World;
 final class CompareAndSetBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("aPromiseIsNotKept", 0, "Acceptor", "? promised.isAfter(ballot)", "? false"),
+          bug("aPromiseIsNotKept", 0, "KeyAcceptor", "promised.isAfter(accept.ballot())", "false"),
           bug(
               "oneBallotIsPromisedTwice",
-              2,
-              "Acceptor",
-              "!ballot.isAfter(promised)",
-              "promised.isAfter(ballot)"),
-          bug(
-              "anyAcceptedLogIsTaken",
               0,
-              "BallotRound",
-              ".reduce(StoredRecord::merge)",
-              ".findFirst()"),
-          bug("aRetryIsDecidedAgain", 0, "DecisionLog", "earlier.id == request.id()", "false"),
+              "KeyAcceptor",
+              "request.ballot().isAfter(promised)",
+              "!promised.isAfter(request.ballot())"),
+          bug("anyAcceptedLogIsTaken", 0, "BallotRound", "Collections.max(", "Collections.min("),
+          bug("aRetryIsDecidedAgain", 0, "RecordUpdate", "earlier.isPresent()", "false"),
           bug(
               "aChosenWriteIsNotCommitted",
               0,
-              "CompareAndSetCoordination",
-              "uncommitted.isEmpty()",
-              "true"),
+              "KeyCoordination",
+              "if (!isCommitted) {",
+              "if (false) {"),
           bug(
               "differingRecordsAreNotRead",
-              11,
-              "CompareAndSetCoordination",
-              ".count() == 1",
-              ".count() >= 1"),
+              0,
+              "KeyViewMerge",
+              "view.named().get(index).equals(named.get(index))",
+              "true"),
           bug(
               "aRefusalIsNotLogged",
-              1,
-              "DecisionLog",
-              "!expected.isNone() && currentVersion.isAfter(expected)",
-              "true"),
-          bug("anOldWriteStaysInTheLog", 98, "DecisionLog", ".withoutOldWrite(now)", ""),
+              0,
+              "RecordUpdate",
+              "return new Proposal(\n        isFinal",
+              "return new Proposal(true"),
+          bug(
+              "anOldWriteStaysInTheLog",
+              0,
+              "KeyLog",
+              "LIFETIME_SECONDS <= now ?",
+              "LIFETIME_SECONDS <= 0 ?"),
           bug(
               "oneReplicaMakesAKeySure",
               1,
@@ -53,12 +53,6 @@ final class CompareAndSetBugs {
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"),
-          bug(
-              "anIncrementBuildsOnATtlChange",
-              0,
-              "DecisionLog",
-              "observed.keepsTwoVersions()",
-              "false"),
           bug("aTurnIsIgnored", 0, "Turn", "holdMillis > 0 &&", "false &&"));
 
   private CompareAndSetBugs() {}

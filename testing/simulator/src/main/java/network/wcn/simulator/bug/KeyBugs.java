@@ -14,70 +14,49 @@ final class KeyBugs {
       List.of(
           bug(
               "aPromiseForAKeyIsNotKept",
-              1,
+              0,
               "KeyAcceptor",
-              "Acceptor.isOutbid(",
-              "request instanceof ReplicaRequest.PrepareKey && Acceptor.isOutbid("),
+              "promised.isAfter(accept.ballot())",
+              "false"),
           bug(
               "anUncommittedUpdateIsDropped",
               0,
               "KeyCoordination",
-              "!isCommitted(votes, promises)",
-              "false"),
-          bug("aRetriedUpdateIsDecidedAgain", 0, "KeyDecision", "earlier.isPresent()", "false"),
+              "if (!isCommitted) {",
+              "if (false) {"),
+          bug("aRetriedUpdateIsDecidedAgain", 0, "KeyUpdate", "earlier.isPresent()", "false"),
           bug(
-              "anUpdateIgnoresAnOpenCompareAndSet",
-              24,
-              "KeyCoordination",
-              "!LogStatus.areSettled(statuses)",
-              "false"),
-          bug(
-              "aCompareAndSetIgnoresAnOpenUpdate",
-              24,
-              "CompareAndSetCoordination",
-              "LogStatus.areSettled(keyLogStatuses)",
+              "differingViewsAreNotRead",
+              0,
+              "KeyViewMerge",
+              "view.named().get(index).equals(named.get(index))",
               "true"),
-          bug("differingViewsAreNotRead", 0, "KeyViewMerge", "distinct.size() == 1", "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              2,
+              0,
               "KeyWrites",
-              "Math.max(currentMicros, recordFloor.micros())",
-              "recordFloor.isNone() ? currentMicros : 0"),
-          bug(
-                  "aReadOvertakesALocalUpdate",
-                  1819,
-                  "SimulatedDatabase",
-                  "pendingUpdates.contains(request.selection().key())",
-                  "pendingUpdates.size() < 0")
-              .in(SimulationSettings.DEFAULT.withOperators(1)),
+              "? floor : RecordVersion.NONE",
+              "? RecordVersion.NONE : RecordVersion.NONE"),
           bug("aTtlNoteIsIgnored", 9, "TtlNotes", "belongsToMap ? ofMap", "false ? ofMap")
               .under(Hazard.OLDER_HASHES),
           bug(
               "anExpiryIsNotMadeFinal",
               0,
               "KeyWrites",
-              "MapState.of(view.header()).at(nowUnixMillis)",
-              "MapState.of(view.header())"),
+              "MapState.of(view.header()).hasExpired(state.nowMillis())",
+              "false"),
           bug(
-              "aNewFieldEscapesTheTtlOfItsHash",
+              "aStringLeavesTheHashThatItReplaces",
               0,
-              "HeaderTtl",
-              "List.of(covers, field.version())",
-              "List.of(covers)"),
+              "KeyUpdate",
+              "request.change().replacesKey()) {\n      return request.change().header();",
+              "false) {\n      return request.change().header();"),
           bug(
               "aDeleteIgnoresTheVersionsOfPlainWrites",
-              3,
-              "FieldScanner",
-              "new RecordVersion(scanned.highestMicros()),",
-              "RecordVersion.NONE,"),
-          bug(
-                  "aCopiedTtlIsTakenForAFieldsOwn",
-                  18,
-                  "FieldFilter",
-                  "!ofField.isExact() || isCopy(ofField)",
-                  "!ofField.isExact()")
-              .under(Hazard.OLDER_HASHES),
+              0,
+              "KeyWrites",
+              "found.highest().max(floor)",
+              "floor"),
           bug(
                   "aLateGatewayGoesOnUsingNotes",
                   20,
@@ -89,8 +68,8 @@ final class KeyBugs {
                   "theFirstAcceptCommits",
                   0,
                   "KeyAcceptor",
-                  "accept.completesQuorum() && isComplete",
-                  "isComplete")
+                  "accept.completesQuorum() && database",
+                  "database")
               .in(THREE_REPLICAS),
           bug(
                   "aRejectedFirstAcceptCounts",
@@ -107,11 +86,11 @@ final class KeyBugs {
                   "isChosen")
               .in(THREE_REPLICAS),
           bug(
-                  "aWrongClockShortensTtls",
+                  "theFastestClockDecidesExpiry",
                   0,
-                  "ReplicaTime",
-                  "clock > coordinatorUnixMillis - MAX_BEHIND_MILLIS",
-                  "true")
+                  "ReplicaClocks",
+                  "sorted[count - set.required()]",
+                  "sorted[count - 1]")
               .under(Hazard.WRONG_DATABASE_CLOCK),
           bug(
               "aStaleReplicaDecidesThatNothingChanges",

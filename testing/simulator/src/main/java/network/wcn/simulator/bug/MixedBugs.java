@@ -10,24 +10,6 @@ final class MixedBugs {
   static final List<SeededBug> ALL =
       List.of(
           bug(
-              "aJoinerThatCopiedFromTheReferenceClaimsToKnowAllDeletes",
-              144,
-              "ReferenceOrigin",
-              "change.kind() == ShardChange.Kind.FROM_REFERENCE",
-              "false"),
-          bug(
-              "aRepairCopiesAValueWhoseTombstoneStayedWithTheReference",
-              37,
-              "DatabaseGc",
-              "if (origin.isRecent(wallSeconds)) {",
-              "if (false) {"),
-          bug(
-              "compareAndSetIgnoresRepliesWithoutTombstones",
-              24,
-              "ReferenceReplies",
-              "promises.containsKey(replica) || found.record().stream().allMatch(this::isInPromises)",
-              "false"),
-          bug(
               "aReplicaThatCannotBeComparedReportsHavingCaughtUp",
               6,
               "CatchUp",
@@ -39,30 +21,12 @@ final class MixedBugs {
                   "SimulatedDatabase",
                   ".filter(this::isTakenOver)",
                   "")
-              .with(
-                  "RecordRepair",
-                  "isDisputed(key, own, other, merged)",
-                  "merged.isLive(nowUnixSeconds) && isDisputed(key, own, other, merged)")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
                   "fullRepairSpreadsAStaleValueOfTheReference",
-                  20,
+                  0,
                   "RecordRepair",
-                  "isDisputed(key, own, other, merged)",
-                  "false")
-              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
-          bug(
-                  "aStaleValueSpreadsAfterAnOutageOnItsFirstDay",
-                  3,
-                  "DatabaseGc",
-                  "lacksRepairs || isInterrupted",
-                  "lacksRepairs")
-              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
-          bug(
-                  "anExpiredCopyDeletesARenewedValue",
-                  50,
-                  "ReferenceRecords",
-                  "value.version().isAfter(deleted)",
+                  "!contentOf(one).equals(contentOf(other))",
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(

@@ -55,13 +55,7 @@ final class OutageBugs {
               26,
               "GcClock",
               "Math.abs(offset) <= TOLERANCE_SECONDS",
-              "offset >= -TOLERANCE_SECONDS"),
-          bug(
-              "pausedReplicasHideTheirTombstones",
-              208,
-              "ReplicaState",
-              "if (!header.isRemembered(gcHorizonSeconds)) {",
-              "if (!header.isRemembered(nowUnixSeconds)) {"));
+              "offset >= -TOLERANCE_SECONDS"));
 
   private OutageBugs() {}
 

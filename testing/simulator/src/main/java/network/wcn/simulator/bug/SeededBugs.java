@@ -270,30 +270,30 @@ public final class SeededBugs {
           bug(
                   "theLastArrivalWins",
                   0,
-                  "RecordHeader",
-                  "int order = payloadVersion.compareTo(incoming.payloadVersion);",
-                  "int order = -1;")
+                  "StoredRecord",
+                  "RecordHeader.ORDER.compare(header, other.header)",
+                  "-1")
               .in(FEW_RECORDS),
           bug(
                   "ofTwoValuesOfOneVersionTheFirstStays",
                   0,
                   "StoredRecord",
-                  "payload.compareTo(other.payload) >= 0 ? this : other",
-                  "this")
+                  "payload.compareTo(other.payload) >= 0",
+                  "true")
               .in(FEW_RECORDS),
           bug(
                   "aValueBeatsADeleteOfItsVersion",
-                  1,
-                  "RecordHeader",
-                  "order = kind.compareTo(incoming.kind);",
-                  "order = incoming.kind.compareTo(kind);")
-              .in(FEW_RECORDS),
-          bug(
-                  "aSetDiscardsALaterExpiration",
                   0,
                   "RecordHeader",
-                  "yieldsExpirationTo(other) ? other : this",
-                  "payloadWinner")
+                  "RecordHeader::isDelete",
+                  "header -> !header.isDelete()")
+              .in(FEW_RECORDS),
+          bug(
+                  "aTtlChangeTravelsWithoutItsValue",
+                  0,
+                  "WriteCoordination",
+                  "calls.ask(call.replica(), /* round= */ 1, whole.get());",
+                  "calls.answer(DONE);")
               .in(FEW_RECORDS),
           bug(
                   "aDeleteLeavesNoTombstone",
@@ -319,32 +319,11 @@ public final class SeededBugs {
               .in(SHORT_IDLE),
           bug(
                   "readersOverlookTombstones",
-                  110,
-                  "ReplicaState",
-                  "if (!header.isRemembered(gcHorizonSeconds)) {",
-                  "if (!header.isLive(nowUnixSeconds)) {")
+                  0,
+                  "MergingRead",
+                  "!stored.isTtlChange()",
+                  "stored.header().kind().code() == 1")
               .in(FEW_RECORDS),
-          bug(
-                  "oldValuesAreCopiedWhoeverLacksThem",
-                  86,
-                  "ReplicaState",
-                  "if (!isOldValue(newest, gcHorizonSeconds)) {",
-                  "if (newest != null) {")
-              .in(MANY_RECORDS),
-          bug(
-                  "oldValuesAreRemovedWhereTwoLackThem",
-                  14,
-                  "ReplicaState",
-                  "lacking.size() >= majority",
-                  "lacking.size() >= majority - 1")
-              .in(MANY_RECORDS),
-          bug(
-                  "undecidedOldValuesAreAnswered",
-                  14,
-                  "ReplicaState",
-                  "mayLack < majority ?",
-                  "mayLack <= replicas.size() ?")
-              .in(MANY_RECORDS),
           bug(
                   "twoReplicasAreAMajority",
                   0,
@@ -354,17 +333,17 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "replicasThatLagCountAsHolders",
-                  6,
-                  "MergedRecordRead",
-                  "if (merged.isEmpty() || state.holds(merged, context.nowUnixSeconds())) {",
-                  "if (state != null) {")
+                  0,
+                  "MergingRead",
+                  "holders.removeAll(calls.awaitedReplicas(REPAIRS));",
+                  "")
               .in(FEW_RECORDS),
           bug(
                   "stragglersAreNotRepaired",
-                  10,
-                  "MergedRecordRead",
-                  "    if (resolved) {",
-                  "    if (resolved && states.isEmpty()) {")
+                  0,
+                  "MergingRead",
+                  "if (isResolved) {\n      repair(replica);",
+                  "if (isResolved) {")
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
@@ -449,77 +428,59 @@ public final class SeededBugs {
               "pagesSkipTheirFirstEntry",
               0,
               "PageBuilder",
-              "if (alive && includesValues) {",
-              "if (alive && includesValues && liveCount > 1) {"),
+              "if (wanted.detail() != Detail.DIGEST) {",
+              "if (wanted.detail() != Detail.DIGEST && count > 1) {"),
           bug(
-              "sizesCountTheDead",
+              "pagesShowExpiredFields",
               0,
-              "FieldCounter",
-              "if (header.isLive(nowUnixSeconds)) {",
-              "if (header != null) {"),
+              "MapState",
+              "&& !endOf(field).isPastAtMillis(nowUnixMillis)",
+              ""),
           bug(
               "twoEqualPagesAnswerAScan",
-              2,
-              "DigestComparison",
-              "if (quorum.isReachedBy(senders(candidate.digest()))) {",
-              "if (senders(candidate.digest()).size() >= 2) {"),
-          bug(
-              "anEmptyPagePromisesMore",
               0,
-              "MapSegment",
-              " || digest.liveCount() == 0 || digest.endsAtDeadField()",
-              ""),
+              "PageCopy",
+              "context.readQuorum().isReachedBy(alike)",
+              "alike.size() >= 2"),
           bug(
               "aCountOmitsItsFirstSegments",
               0,
               "MapReadCoordination",
-              "liveFieldCount += digest.liveCount();",
-              "liveFieldCount = digest.liveCount();"),
+              "result.addCount(agreed.liveCount());",
+              "result.addCount(agreed.until().isPresent() ? 0 : agreed.liveCount());"),
           bug(
                   "aNewExpirationRevivesWhatExpired",
                   0,
                   "SetExpCoordination",
-                  "writeIfLive(expiration.isPresent());",
-                  "writeIfLive(true);")
+                  "found.live().isEmpty()",
+                  "found.record().isEmpty()")
               .in(MANY_RECORDS),
           bug(
-                  "deletionsByTheReferenceAreOverlooked",
-                  17,
-                  "ReferenceDeletions",
-                  "(mayBeOld || !state.exact())",
-                  "false")
+                  "aValueNeedsNoMajorityBesideTheReference",
+                  0,
+                  "MajorityRead",
+                  "alike.size() >= set.required()",
+                  "candidate.liveUntil().isPresent() || alike.size() >= set.required()")
               .in(MANY_RECORDS),
           bug(
-              "mapsAreNotRepairedBehindAnAnswer",
-              2,
-              "DelayedMapRepair",
-              "if (!context.isOverloaded() && context.budget().tryBegin()) {",
-              "if (segment == null) {"),
-          bug(
-              "mapsAreNotRepairedWhereFieldsWereDeleted",
-              2,
-              "PageReconciliation",
-              "if (!held.holds(Optional.of(merged), now) &&",
-              "if (merged.isLive(now) && !held.holds(Optional.of(merged), now) &&"),
+              "pagesAgreeDespiteDifferentDeletes",
+              0,
+              "DeadFields",
+              "isWithin(other) && other.isWithin(this)",
+              "true"),
           bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              5,
-              "ReplicaPages",
-              "bound == null ? fields : fields.headMap(bound, true)",
-              "fields"),
-          bug("aMergedPageIsTooLong", 0, "MergedFields", "count == maxCount || ", ""),
+              0,
+              "PageMerge",
+              ".min(FieldOrder.INSTANCE)",
+              ".max(FieldOrder.INSTANCE)"),
+          bug("aMergedPageIsTooLong", 0, "MergedFields", "count > maxCount || ", ""),
           bug(
               "replicasOfTheReferenceAreNotRepaired",
-              8,
-              "ReplicaState",
-              "? showsSameAs(merged)",
-              "? merged.isPresent()"),
-          bug(
-              "replicasOfTheReferenceNeedNotAgree",
-              8,
-              "ComparableAnswer",
-              "return expiration.equals(other.expiration)",
-              "return hasMetadata != other.hasMetadata || expiration.equals(other.expiration)"),
+              0,
+              "MajorityRead",
+              "isOutvoted(replica) && agreed",
+              "false && agreed"),
           bug(
               "clientsNeverLookAtTheirClock",
               0,
@@ -541,18 +502,13 @@ public final class SeededBugs {
                   "return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());",
                   "return 0;")
               .in(FEW_CLIENTS),
-          bug(
-              "nodesTrustTheirClock",
-              50,
-              "PeerClocks",
-              "> TOLERANCE_SECONDS;",
-              "> Long.MAX_VALUE;"),
+          bug("nodesTrustTheirClock", 50, "PeerClocks", "> TOLERANCE_MILLIS;", "> Long.MAX_VALUE;"),
           bug(
                   "aDatabaseThatLostItsDataAnswersReads",
-                  124,
+                  0,
                   "StorageReads",
-                  "if (isShardMissing(read)) {",
-                  "if (read == null) {")
+                  "if (!isComplete(key)) {",
+                  "if (false) {")
               .in(QUIET),
           bug(
                   "onlyJoinersCopyWhenReplicasBecomeFewer",
@@ -569,18 +525,11 @@ public final class SeededBugs {
                   "leavers.size()")
               .in(PLACED),
           bug(
-                  "copiesTakeOldValuesWithoutAVote",
-                  340,
+                  "aRebuildRemovesEveryOldValue",
+                  0,
                   "ShardCopy",
-                  "minHolders > 0 && !isVerified",
-                  "minHolders > 5 && !isVerified")
-              .in(PLACED_FOR_DAYS),
-          bug(
-                  "copiesRemoveEveryOldValue",
-                  2,
-                  "ShardCopy",
-                  "isVotedOn && isToBeRemoved(key, header)",
-                  "isVotedOn")
+                  "!sentKeyHashes.contains(keyHash)",
+                  "true")
               .in(PLACED_FOR_DAYS),
           bug(
                   "placementIgnoresRegions",
@@ -687,8 +636,7 @@ public final class SeededBugs {
               40,
               "ViewConfirmation",
               "own.mayDrop(evidence.safe())",
-              "true"),
-          bug("repairsNeverEnd", 0, "DelayedMapRepair", "context.budget().end();", ""));
+              "true"));
 
   static final List<SeededBug> ALL =
       Stream.of(

@@ -214,7 +214,7 @@ public final class SimulatedNode {
   public void sampleClocks() {
     for (SimulatedOperator other : world.operators) {
       SimulatedNode node = other.nodes.getFirst();
-      peerClocks.onTime(node.slot, node.clock.unixSeconds(), world.nowNanos() / World.SECOND);
+      peerClocks.onTime(node.slot, node.clock.unixSeconds() * 1_000, world.nowNanos() / 1_000_000);
     }
   }
 
@@ -222,7 +222,7 @@ public final class SimulatedNode {
    * Returns whether this node has noticed that its clock is wrong, according to its peers' clocks.
    */
   boolean isClockWrong() {
-    return peerClocks.isOwnWrong(clock.unixSeconds(), world.nowNanos() / World.SECOND);
+    return peerClocks.isOwnWrong(clock.unixSeconds() * 1_000, world.nowNanos() / 1_000_000);
   }
 
   public void crash() {

@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import network.wcn.app.db.store.LastUse;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
@@ -30,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers the ownership checks of nodes, and passes all other calls on if {@link InstanceGuard}
- * allows them.
+ * allows them and the clock is not behind the {@link LastUse}.
  *
  * @see "docs/internals/protocol.md#claims-and-heartbeats"
  */
@@ -41,8 +42,12 @@ public final class GuardedService implements RpcService, AutoCloseable {
   /** Ownership checks beyond this limit fail, and their nodes retry. */
   private static final int MAX_QUEUED_CHECKS = 64;
 
+  private static final Refusal CLOCK_SET_BACK =
+      Refusal.network("the database has started with its clock set back");
+
   private final RpcService storage;
   private final InstanceGuard guard;
+  private final LastUse lastUse;
   private final ExecutorService checkThread =
       new ThreadPoolExecutor(
           1,
@@ -52,7 +57,8 @@ public final class GuardedService implements RpcService, AutoCloseable {
           new ArrayBlockingQueue<>(MAX_QUEUED_CHECKS),
           Thread.ofPlatform().name("claims").daemon().factory());
 
-  public GuardedService(RpcService storage, InstanceGuard guard) {
+  public GuardedService(RpcService storage, InstanceGuard guard, LastUse lastUse) {
+    this.lastUse = lastUse;
     this.storage = storage;
     this.guard = guard;
   }
@@ -83,12 +89,21 @@ public final class GuardedService implements RpcService, AutoCloseable {
       }
       return;
     }
-    Optional<Refusal> refusal = guard.refusal(StoragePayloads.runOf(call.payload()));
+    Optional<Refusal> refusal =
+        guard.refusal(StoragePayloads.runOf(call.payload())).or(() -> refusalOfClock(call));
     if (refusal.isPresent()) {
       call.answer(StorageCodec.encodeResponse(StorageResponse.of(refusal.get())));
     } else {
       storage.serve(call);
     }
+  }
+
+  private Optional<Refusal> refusalOfClock(InboundCall call) {
+    if (call.method().equals(StorageMethod.REPAIR_DATABASE)) {
+      return Optional.empty();
+    }
+    lastUse.noteRequest();
+    return lastUse.secondsBehind() > 0 ? Optional.of(CLOCK_SET_BACK) : Optional.empty();
   }
 
   private void answer(InboundCall call, OwnershipCheck check) {
@@ -104,7 +119,7 @@ public final class GuardedService implements RpcService, AutoCloseable {
 
   @Override
   public void serveStream(InboundStream stream) {
-    if (guard.refusal(OptionalLong.empty()).isPresent()) {
+    if (guard.refusal(OptionalLong.empty()).isPresent() || lastUse.secondsBehind() > 0) {
       stream.frames().close();
     } else {
       storage.serveStream(stream);

@@ -237,6 +237,7 @@ public final class HeartbeatExchange implements AutoCloseable {
   private final class ResponseHandler implements CallOutcome {
     private final OperatorId operator;
     private final Peer peer;
+    private final long sentNanos = ticker.nanos();
 
     ResponseHandler(OperatorId operator, Peer peer) {
       this.operator = operator;
@@ -255,7 +256,12 @@ public final class HeartbeatExchange implements AutoCloseable {
       if (!peer.operator.equals(operator)) {
         decoded
             .unixMillis()
-            .ifPresent(millis -> clockCheck.onTime(views.view(), peer.operator, millis / 1_000));
+            .ifPresent(millis ->
+                clockCheck.onTime(
+                    views.view(),
+                    peer.operator,
+                    millis,
+                    Duration.ofNanos(ticker.nanos() - sentNanos)));
       }
       synchronized (HeartbeatExchange.this) {
         Announcement ourHeartbeatsSeenByPeer =

@@ -2,6 +2,7 @@ package network.wcn.app.node.service.membership;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import javax.inject.Inject;
 import javax.inject.Singleton;
 import network.wcn.app.base.http.Readiness;
@@ -46,18 +47,27 @@ public final class ClockCheck {
     metrics.gauge("wcn_node_clock_behind_seconds", this::secondsBehind);
   }
 
-  private synchronized long secondsBehind() {
-    return peers.secondsBehind(clock.unixSeconds(), tickerSeconds());
+  private synchronized double secondsBehind() {
+    return peers.millisBehind(clock.unixMicros() / 1_000, tickerMillis()) / 1_000.0;
   }
 
-  private long tickerSeconds() {
-    return Duration.ofNanos(ticker.nanos()).toSeconds();
+  private long tickerMillis() {
+    return TimeUnit.NANOSECONDS.toMillis(ticker.nanos());
   }
 
-  /** Records the time that a node of another operator has just reported. */
-  public synchronized void onTime(ClusterView view, OperatorId operator, long unixSeconds) {
+  /**
+   * Records the time that a node of another operator has just reported. Its reply has taken up to
+   * {@code roundTrip}, so only a difference that this cannot explain counts.
+   */
+  public synchronized void onTime(
+      ClusterView view, OperatorId operator, long unixMillis, Duration roundTrip) {
+    long theirsNow =
+        Math.clamp(
+            clock.unixMicros() / 1_000,
+            unixMillis,
+            Math.max(unixMillis, unixMillis + roundTrip.toMillis()));
     PeerClocks.votingSlot(view, operator)
-        .ifPresent(slot -> peers.onTime(slot, unixSeconds, tickerSeconds()));
+        .ifPresent(slot -> peers.onTime(slot, theirsNow, tickerMillis()));
     update();
   }
 
@@ -69,13 +79,13 @@ public final class ClockCheck {
 
   /** Returns the wall clock's offset from the ticker, which changes when the clock is set. */
   private long startSeconds() {
-    return clock.unixSeconds() - tickerSeconds();
+    return clock.unixSeconds() - tickerMillis() / 1_000;
   }
 
   private synchronized boolean update() {
     long startSeconds = startSeconds();
     boolean wasWrong = verdict.isWrong;
-    boolean isWrong = peers.isOwnWrong(startSeconds, 0);
+    boolean isWrong = peers.isOwnWrong(clock.unixMicros() / 1_000, tickerMillis());
     verdict = new Verdict(startSeconds, isWrong);
     if (isWrong != wasWrong) {
       readiness.set(Unready.CLOCK_WRONG, isWrong);

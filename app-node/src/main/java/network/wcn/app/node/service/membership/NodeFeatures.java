@@ -1,5 +1,7 @@
 package network.wcn.app.node.service.membership;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.Payload;
@@ -37,7 +39,7 @@ public final class NodeFeatures implements CallHandler {
         new OperatorLink.Listener() {
           @Override
           public void answered(Payload response) {
-            answer(call, releaseIn(response.encoded()));
+            answer(call, statusIn(response.encoded()));
           }
 
           @Override
@@ -47,17 +49,25 @@ public final class NodeFeatures implements CallHandler {
         });
   }
 
-  private static Optional<Release> releaseIn(Bytes reply) {
+  private static Optional<RepairReply.Status> statusIn(Bytes reply) {
     try {
       return RepairCodec.decodeReply(reply) instanceof RepairReply.Status status
-          ? status.releases().map(ServerReleases::installed)
+          ? Optional.of(status)
           : Optional.empty();
     } catch (MalformedMessageException _) {
       return Optional.empty();
     }
   }
 
-  private void answer(InboundCall call, Optional<Release> databaseRelease) {
-    call.answer(ClusterJson.FEATURES.encode(FeatureList.of(installed, databaseRelease)));
+  private void answer(InboundCall call, Optional<RepairReply.Status> status) {
+    List<String> features =
+        new ArrayList<>(
+            FeatureList.of(
+                installed,
+                status.flatMap(RepairReply.Status::releases).map(ServerReleases::installed)));
+    if (status.filter(RepairReply.Status::isSettled).isEmpty()) {
+      features.add(FeatureList.UNSETTLED);
+    }
+    call.answer(ClusterJson.FEATURES.encode(features));
   }
 }

@@ -235,16 +235,16 @@ public final class NodeDoctor {
         "allow outgoing UDP from this machine to all operators; if they are also"
             + " unreachable from elsewhere, they are down");
     PeerClocks clocks = new PeerClocks();
-    long now = adapters.clock().unixSeconds();
+    long now = adapters.clock().unixSeconds() * 1_000;
     List<JsonNode> reports = new ArrayList<>();
     answers.forEach((slot, answer) -> {
       if (answer.has("unix_seconds")) {
-        clocks.onTime(slot, answer.get("unix_seconds").asLong(), 0);
+        clocks.onTime(slot, answer.get("unix_seconds").asLong() * 1_000, 0);
         reports.add(answer);
       }
     });
     if (!reports.isEmpty()) {
-      long secondsBehind = clocks.secondsBehind(now, 0);
+      long secondsBehind = clocks.millisBehind(now, 0) / 1_000;
       checkup.require(
           "clock",
           !clocks.isOwnWrong(now, 0),

@@ -284,11 +284,13 @@ class CoordinatorServiceTest {
     clocks.onTime(
         network.view(),
         network.view().operator(1).orElseThrow().id(),
-        TestNetwork.NOW_SECONDS + 150);
+        (TestNetwork.NOW_SECONDS + 150) * 1_000,
+        Duration.ZERO);
     clocks.onTime(
         network.view(),
         network.view().operator(2).orElseThrow().id(),
-        TestNetwork.NOW_SECONDS + 150);
+        (TestNetwork.NOW_SECONDS + 150) * 1_000,
+        Duration.ZERO);
 
     Refusal refusal = refusalOf(SET);
 

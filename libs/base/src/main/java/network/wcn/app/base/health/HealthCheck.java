@@ -89,6 +89,10 @@ public enum HealthCheck {
           .presentedAs(
               "wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (%s)"),
       "tombstone GC is waiting for {name}, and holds disk space until then; start that machine, or run wcn network replace or wcn network remove"),
+  CLOCK_OFF(
+      Severity.WARNING,
+      metric("wcn_node_clock_behind_seconds").abs().above(0.8),
+      "its clock is about a second or more off; set it with timedatectl set-ntp true"),
   DISK_NEARLY_FULL(
       Severity.WARNING,
       metric("wcn_disk_available_space")

@@ -16,6 +16,9 @@ public enum Unready {
           + " restore them, or accept the loss with wcn db release; see"
           + " docs/operate/recovery.md#rebuilding-a-database"),
   CLOCK_WRONG("set the clock: timedatectl set-ntp true"),
+  CLOCK_SET_BACK(
+      "the clock is behind the database's last use: set it with timedatectl set-ntp true. If it is"
+          + " right now, and was ahead before, run wcn db release"),
   VIEW_STALE("run wcn node doctor: no RPC provider or voter is reachable"),
   NO_QUORUM("run wcn voter doctor: this voter cannot reach a majority"),
   DISK_FULL("delete records or add disk space: see docs/operate/disk.md"),
