@@ -243,7 +243,7 @@ public final class CommandWorkload {
   }
 
   private void require(Application reader, TestedKey key, Step read) {
-    for (int attempts = 1; !run(reader, key, read); attempts++) {
+    for (int attempts = 1; !run(reader, key, read) && !key.isRetired(); attempts++) {
       if (attempts == MAX_READ_ATTEMPTS) {
         throw new SimulationException(Guarantee.MAJORITY_SERVES, key.name + ": " + read + " fails");
       }

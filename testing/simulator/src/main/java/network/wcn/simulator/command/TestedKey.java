@@ -1,6 +1,5 @@
 package network.wcn.simulator.command;
-import network.wcn.domain.replication.quorum.ReplicaClocks;
-import network.wcn.simulator.run.Hazard;
+import network.wcn.simulator.workload.FinalReads;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,7 +11,9 @@ import java.util.function.Function;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.quorum.ReplicaClocks;
 import network.wcn.simulator.run.Guarantee;
+import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.spec.Call;
 import network.wcn.simulator.spec.HistoryCheck;
@@ -80,7 +81,9 @@ final class TestedKey {
       this.guarantee = guarantee;
       this.mayCapFieldTtls = !application.knowsOfAtomicKeys();
       this.earliestMillis =
-          isAtomic() ? unixMillis() - skewMillis() - doubtMillis() : Math.min(unixMillis() - skewMillis(), application.unixMillis())
+          isAtomic()
+              ? unixMillis() - skewMillis() - doubtMillis()
+              : Math.min(unixMillis() - skewMillis(), application.unixMillis())
                   - PLAIN_EXPIRY_MILLIS;
     }
 
@@ -214,9 +217,16 @@ final class TestedKey {
   private void onFailed(Attempt attempt, StepFailedException failure) {
     trace(attempt, String.valueOf(failure.getMessage()));
     attempt.stopClock(LATE_DECISION_MILLIS);
-    if (attempt.step.kind() == Step.Kind.PLAIN_WRITE) {
+    // In compatible mode, failed writes can leave a record without a majority of equal copies.
+    boolean lacksMajority =
+        !world.chain.isFinalized()
+            && FinalReads.reportsNoMajority(String.valueOf(failure.getMessage()));
+    if (attempt.step.kind() == Step.Kind.PLAIN_WRITE || lacksMajority) {
       retire();
-    } else if (attempt.step.kind().writes() && failure.isUnknownOutcome()) {
+    }
+    if (attempt.step.kind() != Step.Kind.PLAIN_WRITE
+        && attempt.step.kind().writes()
+        && failure.isUnknownOutcome()) {
       attempt.failedAt = position++;
       noteVersions(attempt);
       history.add(attempt);
@@ -266,8 +276,12 @@ final class TestedKey {
     return world.clocks.maxSkewNanos() / 2 / World.MILLI;
   }
 
-/** Returns how late a key may expire if a bare majority answers, and one of its clocks is wrong. */
-private long doubtMillis() {
-  return world.conditions.has(Hazard.WRONG_DATABASE_CLOCK) || world.scenario.hasWrongClocks() ? ReplicaClocks.USUAL_GAP_MILLIS : 0;
-}
+  /**
+   * Returns how late a key may expire if a bare majority answers, and one of its clocks is wrong.
+   */
+  private long doubtMillis() {
+    return world.conditions.has(Hazard.WRONG_DATABASE_CLOCK) || world.scenario.hasWrongClocks()
+        ? ReplicaClocks.USUAL_GAP_MILLIS
+        : 0;
+  }
 }

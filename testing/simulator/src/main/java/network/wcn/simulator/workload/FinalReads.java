@@ -86,9 +86,12 @@ public record FinalReads(Workload workload, History history, SimulationSettings 
     };
   }
 
-  /** In compatible mode, failed writes can leave a record without a majority of equal copies. */
   private boolean lacksMajority(ClientResult result) {
-    return history.isMixed()
-        && result.toString().matches("(?s).*(the replicas differ|the same record).*");
+    return history.isMixed() && reportsNoMajority(result.toString());
+  }
+
+  /** Returns whether an error is that of a read which has found no majority of equal copies. */
+  public static boolean reportsNoMajority(String error) {
+    return error.contains("the replicas differ") || error.contains("the same record");
   }
 }
