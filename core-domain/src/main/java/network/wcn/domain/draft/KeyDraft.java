@@ -109,13 +109,14 @@ public final class KeyDraft {
 
   /**
    * Returns a number that changes with every write or expiry of any part of the key. Deletes show
-   * in it for {@link MapSummary#MEMORY}. It is 0 if a node of an earlier release has answered.
+   * in it for {@link KeySnapshot#STAMP_MEMORY}. It is 0 if a node of an earlier release has
+   * answered.
    */
   public long stamp() {
     isUsed = true;
     long stored = reads.stamp();
-// An earlier function may have changed this draft.
-return isChanged() && stored != 0 ? stored + 2 : stored;
+    // An earlier function may have changed this draft.
+    return isChanged() && stored != 0 ? stored + 2 : stored;
   }
 
   /** Returns whether the update holds whatever the key's state was. */

@@ -3,6 +3,7 @@ package network.wcn.domain.operation;
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,11 @@ public record KeySnapshot(
     List<MapEntry> leading,
     boolean isWholeMap,
     long stamp) {
+  /**
+   * How long a delete shows in a stamp. Older logs and tombstones may be gone from some replicas.
+   */
+  public static final Duration STAMP_MEMORY = Duration.ofMinutes(50);
+
   public KeySnapshot {
     named = List.copyOf(named);
     leading = List.copyOf(leading);

@@ -2,10 +2,10 @@ package network.wcn.domain.replication;
 
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -18,11 +18,6 @@ import network.wcn.domain.record.StoredRecord;
  */
 public record MapSummary(long liveSum, RecordVersion highest) {
   public static final MapSummary EMPTY = new MapSummary(0, RecordVersion.NONE);
-
-  /**
-   * How long a delete shows in a stamp. Older logs and tombstones may be gone from some replicas.
-   */
-  public static final Duration MEMORY = Duration.ofMinutes(50);
 
   public static long hashOf(Bytes field, RecordVersion version) {
     return Hashing.xxh3_64()
@@ -47,7 +42,8 @@ public record MapSummary(long liveSum, RecordVersion highest) {
         .filter(header -> header.isLiveAtMillis(nowUnixMillis))
         .ifPresent(header -> stamp.putLong(header.version().micros()));
     Stream.of(highest, logged, single.map(RecordHeader::version).orElse(RecordVersion.NONE))
-        .filter(version -> version.micros() / 1_000 > nowUnixMillis - MEMORY.toMillis())
+        .filter(version ->
+            version.micros() / 1_000 > nowUnixMillis - KeySnapshot.STAMP_MEMORY.toMillis())
         .forEach(version -> stamp.putLong(version.micros()));
     return stamp.putLong(view.mapAt(nowUnixMillis).header().expiration().unixMillis()).getAsLong()
         | 1;

@@ -5,12 +5,12 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyVersion;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.domain.replication.MapSummary;
+import network.wcn.domain.operation.KeySnapshot;
 
 /** A key that one connection has watched. Safe for use by several threads. */
 public final class WatchedKey {
   /** After this long, a key counts as changed, because replicas no longer tell what was deleted. */
-  private static final long MAX_MILLIS = MapSummary.MEMORY.minusMinutes(5).toMillis();
+  private static final long MAX_MILLIS = KeySnapshot.STAMP_MEMORY.minusMinutes(5).toMillis();
 
   private final Store store;
   private final Bytes key;

@@ -1,4 +1,4 @@
-package network.wcn.app.node.service.membership;
+package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
 import java.util.Optional;

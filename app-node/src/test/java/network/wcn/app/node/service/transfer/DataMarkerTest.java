@@ -1,4 +1,4 @@
-package network.wcn.app.node.service.membership;
+package network.wcn.app.node.service.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
