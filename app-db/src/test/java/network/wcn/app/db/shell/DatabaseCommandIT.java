@@ -16,10 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.ExitStatus;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
@@ -29,6 +31,9 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.upgrade.RangeWrites;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
@@ -162,9 +167,20 @@ class DatabaseCommandIT {
   }
 
   @Test
-  void whatIsLongDeadIsForgotten() throws Exception {
+  void whatIsLongDeadIsForgottenOnceNoOtherReplicaCanLackIt() throws Exception {
     filled(100, "v", 1);
     assertEquals(ExitStatus.DONE, run("release"), err::toString);
+    assertEquals(ExitStatus.DONE, run("compact", "--trust-clock", "--json"), err::toString);
+    assertEquals(0, json().path("removed").asInt());
+
+    var withoutPeers = new RepairHistory(1, /* isMigrating= */ false, new TreeMap<>(), 0, 0, 0);
+    GcFile.save(
+        directory.resolve("rocksdb"),
+        new GcState(
+            GcClock.at(TestDatabase.NOON),
+            TestDatabase.NOON,
+            /* gcHorizonSeconds= */ 0,
+            Optional.of(withoutPeers)));
     assertEquals(ExitStatus.DONE, run("compact", "--trust-clock", "--json"), err::toString);
     assertEquals(100, json().path("removed").asInt());
     run("inspect", "--json");

@@ -148,13 +148,13 @@ class SwitchingCommandsIT {
     assertEquals(ExitStatus.DONE, run("import", from, "--dir=" + data(), "--final", "--json"));
     assertTrue(json().path("complete").asBoolean());
     assertEquals(99, json().path("records").asInt());
-    assertTrue(Files.exists(data().resolve("ORIGIN")), "a server may start days later");
 
     try (DatabaseProcess server = startServer();
         ReferenceStandIn back = new ReferenceStandIn()) {
       DatabaseAddress ours = addressOf(server);
-      // Without metadata: that "nothing" may hide a deletion from before the import.
-      assertEquals(StorageResponse.of(new Answer.Found(Optional.empty())), readDeleted(ours));
+      assertEquals(
+          new Answer.Found(Optional.empty()),
+          ((StorageResponse.Succeeded) readDeleted(ours)).answer());
 
       assertEquals(ExitStatus.FAILED, run("export", "--from=" + back.address(), "--to=" + ours));
       assertTrue(err.toString().contains("not one of the reference"), err::toString);

@@ -23,15 +23,20 @@ import network.wcn.client.WcnClient;
 import network.wcn.client.WcnClientBuilder;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
+import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.harness.Extended;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.time.WallClock;
+import network.wcn.wire.onchain.ReleaseSettings;
+import network.wcn.wire.onchain.SettingsCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,8 +85,12 @@ class CompareAndSetIT {
   @Test
   void aCounterAndAListingAreRightWhenOnlyOneOfTheQuorumHasSeenTheWrites(@TempDir Path directory)
       throws Exception {
-    NetworkSettings unlimited = NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED);
-    try (LocalNetwork network = new LocalNetwork(directory, 5, WallClock.system(), unlimited);
+    ContractSettings unlimitedAndNative =
+        ReleaseSettings.appliedTo(
+            SettingsCodec.encode(NetworkSettings.DEFAULTS.withMaxTtl(TimeToLive.UNLIMITED)),
+            NetworkReleases.NONE.finalizing(ReleaseFence.OWN));
+    try (LocalNetwork network =
+            new LocalNetwork(directory, 5, WallClock.system(), unlimitedAndNative, "rocksdb");
         WcnClient one = connect(network, 2);
         WcnClient other = connect(network, 3);
         NodeProbe probe = NodeProbe.open()) {

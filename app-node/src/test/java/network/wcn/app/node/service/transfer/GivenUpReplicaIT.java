@@ -55,6 +55,7 @@ class GivenUpReplicaIT extends InProcessNetwork {
 
   @Test
   void itServesNothingUntilItIsRebuiltWithoutTheDeletedValue() throws InterruptedException {
+    finalizeRelease(OLD);
     placeOnThree();
     long now = clock.unixSeconds();
     long left = now - 8 * DAY_SECONDS;

@@ -50,6 +50,8 @@ import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.cluster.ClusterContract;
@@ -64,6 +66,7 @@ import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OnChainData;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 import network.wcn.wire.storage.ClientRequest;
 import network.wcn.wire.storage.StorageCodec;
@@ -256,6 +259,15 @@ abstract class InProcessNetwork {
     for (int slot = 0; slot < 3; slot++) {
       withStoppedDatabase(slot, store -> store.missing().markComplete());
     }
+  }
+
+  /** Puts the network into native mode. */
+  void finalizeRelease(Release release) {
+    cluster.apply(
+        TestNetwork.OWNER,
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(
+                cluster.ledger().view().settings(), NetworkReleases.NONE.finalizing(release))));
   }
 
   /** Opens or creates the directory of a database that is not running. */

@@ -30,6 +30,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
@@ -50,10 +51,19 @@ class OutageIT extends InProcessNetwork {
   private static final RecordKey DELETED = new RecordKey.Single(NAMESPACE, Bytes.utf8("deleted"));
   private static final Bytes VALUE = Bytes.utf8("value");
 
-  private void writeAndSwitchOff() throws InterruptedException {
+  private boolean isNative = true;
+
+  private void startNetwork() {
+    if (isNative) {
+      finalizeRelease(ReleaseFence.OWN);
+    }
     placeOnThree();
     start(0, 1, 2);
     awaitReady();
+  }
+
+  private void writeAndSwitchOff() throws InterruptedException {
+    startNetwork();
     set(DELETED);
     switchOff(1);
     set(KEPT);
@@ -141,9 +151,7 @@ class OutageIT extends InProcessNetwork {
 
   @Test
   void aReplicaBehindAOneWayFirewallHasCaughtUpOnlyOnceItHasTheWrites() throws Exception {
-    placeOnThree();
-    start(0, 1, 2);
-    awaitReady();
+    startNetwork();
     set(DELETED);
     awaitMetric(1, "wcn_node_caught_up 1");
 
@@ -170,6 +178,23 @@ class OutageIT extends InProcessNetwork {
     awaitReady();
     start(2);
     IntStream.range(0, 3).forEach(slot -> awaitMetric(slot, "wcn_node_caught_up 1"));
+
+    assertNothingIsLostOrBack(1);
+  }
+
+  @Test
+  void inCompatibleModeAReadFailsUntilAMajorityAgrees() throws Exception {
+    isNative = false;
+    writeAndSwitchOff();
+    start(0, 1);
+    awaitReady();
+
+    assertInstanceOf(StorageResponse.Refused.class, coordinate(1, new Operation.Get(KEPT)));
+    assertInstanceOf(StorageResponse.Refused.class, coordinate(1, new Operation.Get(DELETED)));
+
+    start(2);
+    IntStream.range(0, 3).forEach(slot -> awaitMetric(slot, "wcn_node_caught_up 1"));
+    switchOff(2);
 
     assertNothingIsLostOrBack(1);
   }
@@ -211,9 +236,7 @@ class OutageIT extends InProcessNetwork {
   @Test
   @Timeout(600)
   void aReplicaThatWasFullDoesNotDeclareTheWritesThatItMissedDeleted() throws Exception {
-    placeOnThree();
-    start(0, 1, 2);
-    awaitReady();
+    startNetwork();
     switchOff(2);
     set(KEPT);
     switchOff(0, 1);
