@@ -47,6 +47,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
+
+  /**
+   * In a database of the reference, each key's latest write if that has lost to the stored record.
+   */
+  private final Map<RecordKey, StoredRecord> lostWrites = new HashMap<>();
+
   Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
@@ -105,9 +111,15 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   private void mergeAsReference(Write write) {
-    Optional<StoredRecord> merged =
-        read(write.key).map(stored -> ReferenceDatabase.merge(stored, write.incoming));
-    put(write.key, Optional.of(merged.orElse(write.incoming)));
+    StoredRecord incoming =
+        ReferenceDatabase.afterFlush(
+            Optional.ofNullable(lostWrites.remove(write.key)), write.incoming);
+    StoredRecord merged =
+        read(write.key).map(stored -> ReferenceDatabase.merge(stored, incoming)).orElse(incoming);
+    if (merged.header().version().isAfter(incoming.header().version())) {
+      lostWrites.put(write.key, incoming);
+    }
+    put(write.key, Optional.of(merged));
   }
 
   private void scanVersions() {
