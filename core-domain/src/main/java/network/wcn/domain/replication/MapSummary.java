@@ -30,6 +30,20 @@ public record MapSummary(long liveSum, RecordVersion highest) {
             Hashing.xxh3_64().hashBytesToLong(field.unsafeArray()), version.micros());
   }
 
+  /**
+   * Returns what a live field adds to the digest of a page. Two writes may carry one version, so
+   * this also covers the value.
+   *
+   * @param ofVersion the field's {@link #hashOf}
+   */
+  public static long pageHashOf(long ofVersion, RecordHeader header, Bytes value) {
+    return Hashing.xxh3_64()
+        .hashLongLongLongToLong(
+            ofVersion,
+            header.valueVersion().micros(),
+            Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
+  }
+
   public MapSummary and(MapSummary other) {
     return new MapSummary(liveSum + other.liveSum, highest.max(other.highest));
   }

@@ -250,7 +250,8 @@ public final class DatabaseServer {
     metrics.gauge(
         "wcn_db_dropped_shards", () -> store.missing().replica().dropped().movedAway().count());
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
-    SystemGauges.register(metrics);
+    metrics.gauge("wcn_db_map_index_bytes", store::mapIndexBytes);
+ SystemGauges.register(metrics);
     DiskGauges diskGauges = new DiskGauges(metrics);
     SystemGauges.registerDisk(diskGauges, settings.storage().directory());
     diskGauges.gauge(

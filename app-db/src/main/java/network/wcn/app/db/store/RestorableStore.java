@@ -76,7 +76,11 @@ public final class RestorableStore implements CopyableStore {
     return files.missing;
   }
 
-  public LastUse lastUse() {
+  public long mapIndexBytes() {
+ return files.maps.sizeBytes();
+ }
+
+ public LastUse lastUse() {
     return files.lastUse;
   }
 
@@ -91,7 +95,7 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public <T> T reading(Function<RecordReader, T> read) {
-    return gate.timed("a read", () -> read.apply(files.current()));
+    return gate.timed("a read", () -> read.apply(files.maps.readerOf(files.current())));
   }
 
   @Override
@@ -111,7 +115,7 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
-    gate.runLocked(() -> files.current().visitMap(map, after, visitor));
+    gate.runLocked(() -> files.maps.visit(files.current(), map, after, visitor));
   }
 
   @Override
@@ -132,7 +136,7 @@ public final class RestorableStore implements CopyableStore {
           listener.writing(merges);
           // Every write comes through here, whatever its source.
           List<Merge> batch = PurgeEntries.withEntries(merges);
-          List<MergeResult> results = files.current().apply(batch);
+          List<MergeResult> results = files.maps.apply(files.current(), batch);
           files.commits.recordCommit(files.current().commitPosition());
           return results.subList(0, merges.size());
         });
@@ -173,7 +177,13 @@ public final class RestorableStore implements CopyableStore {
 
   @Override
   public void forget(List<PositionRange> ranges) {
-    gate.runLocked(() -> files.current().forget(PurgeEntries.withoutList(files.current(), ranges)));
+    gate.runLocked(() -> {
+      try {
+        files.current().forget(PurgeEntries.withoutList(files.current(), ranges));
+      } finally {
+        files.maps.clear();
+      }
+    });
   }
 
   /** {@inheritDoc} Holds no lock: closing the store aborts it instead of waiting for it. */

@@ -29,6 +29,7 @@ final class StoreFiles {
   final ManifestFile manifest;
   final SavedReplica missing;
   final LastUse lastUse;
+ final IndexedMaps maps = new IndexedMaps();
   final CommitFile commits;
 
   private final StoreEngine engine;
@@ -74,6 +75,7 @@ final class StoreFiles {
   }
 
   private void resume(Opened opened) {
+ maps.clear();
     manifest.open(opened.manifest(), Math.max(opened.check().position(), current.commitPosition()));
   }
 
@@ -85,7 +87,8 @@ final class StoreFiles {
       lastUse.confirmClock();
       request.withdraw();
     }
-    lastUse.tick();
+    maps.onTime(clock.unixSeconds());
+ lastUse.tick();
     manifest.tick();
     commits.sync();
   }

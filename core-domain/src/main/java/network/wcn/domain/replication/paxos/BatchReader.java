@@ -45,9 +45,7 @@ record BatchReader(
       }
     }
     after.ifPresent(cursor -> pending.headSet(cursor, true).clear());
-    store.visitMap(
-        map,
-        after,
+    FieldVisitor merging =
         (field, header, size, payload) -> {
           boolean isChanged = pending.contains(field);
           boolean continues =
@@ -55,7 +53,15 @@ record BatchReader(
                   && (isChanged || visitor.visit(field, header, size, payload));
           (continues ? pending.headSet(field, true) : pending).clear();
           return continues;
-        });
+        };
+    store.visitMap(
+        map,
+        after,
+        visitor instanceof RunVisitor ofRuns
+            ? ofRuns.with(
+                merging,
+                run -> run.last().stream().allMatch(last -> pending.headSet(last, true).isEmpty()))
+            : merging);
     boolean unused = visitAll(map, pending, visitor);
   }
 

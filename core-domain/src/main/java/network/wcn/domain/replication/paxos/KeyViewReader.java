@@ -26,8 +26,6 @@ import network.wcn.domain.replication.reads.FieldWalk;
  * records, leading fields and probes.
  */
 final class KeyViewReader {
-  /** How many deleted or expired fields a probe skips before it gives up. */
-  private static final int MAX_PROBED_FIELDS = 64;
 
   private final KeySelection selection;
   private final Detail detail;
@@ -55,7 +53,7 @@ final class KeyViewReader {
     this.detail = detail;
     this.unixMillis = unixMillis;
     this.gcHorizonSeconds = gcHorizonSeconds;
-    this.deadFieldsLeft = selection.probes() ? MAX_PROBED_FIELDS : maxDeadFields;
+    this.deadFieldsLeft = maxDeadFields;
   }
 
   /** Returns the view, or empty if it has more than {@code maxBytes}. */
@@ -71,7 +69,7 @@ final class KeyViewReader {
             unixMillis,
             gcHorizonSeconds,
             this::addLeading,
-            unused -> --deadFieldsLeft >= 0);
+            unused -> --deadFieldsLeft >= 0, (unused, isLive) -> !isLive);
     map = walk.map();
     List<Optional<StoredRecord>> named = new ArrayList<>();
     long lastExpiredMillis = 0;

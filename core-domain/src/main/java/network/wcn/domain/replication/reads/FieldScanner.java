@@ -22,13 +22,14 @@ import network.wcn.domain.replication.ReplicaRequest;
  * Finds the fields of one replica's map that a {@link FieldFilter} selects, and the highest version
  * of all. It reads no values. An instance is used once.
  */
-public final class FieldScanner implements FieldVisitor {
+public final class FieldScanner implements RunVisitor {
   /** The limit for the names in one answer; the first name may be larger. */
   private static final int MAX_NAME_BYTES = 256 << 10;
 
   private final FieldFilter filter;
   private final MapState map;
   private final int maxFields;
+ private final long firstPeriod;
   private final List<StoredField> fields = new ArrayList<>();
   private RecordVersion highest = RecordVersion.NONE;
   private Expiration latest = new Expiration(0);
@@ -37,7 +38,8 @@ public final class FieldScanner implements FieldVisitor {
   private int rowsLeft;
   private Optional<Bytes> resumeAfter = Optional.empty();
 
-  private FieldScanner(FieldFilter filter, MapState map, PageLimits limits) {
+  private FieldScanner(FieldFilter filter, MapState map, PageLimits limits, long gcHorizonSeconds) {
+ this.firstPeriod = DeadFields.firstPeriodAt(gcHorizonSeconds);
     this.filter = filter;
     this.map = map;
     this.maxFields = Math.min(limits.maxEntries(), KeySelection.MAX_MAP_FIELDS);
@@ -46,9 +48,9 @@ public final class FieldScanner implements FieldVisitor {
 
   /** Scans until the map ends, enough fields are found, or the limit of rows has been read. */
   public static ReplicaMetadata.OfFields scan(
-      ReplicaRequest.ScanFields request, RecordReader records, PageLimits limits) {
+      ReplicaRequest.ScanFields request, RecordReader records, PageLimits limits, long gcHorizonSeconds) {
     FieldScanner scanner =
-        new FieldScanner(request.filter(), MapState.read(records, request.map()), limits);
+        new FieldScanner(request.filter(), MapState.read(records, request.map()), limits, gcHorizonSeconds);
     records.visitMap(request.map(), request.after(), scanner);
     return new ReplicaMetadata.OfFields(
         scanner.highest,
@@ -82,5 +84,35 @@ public final class FieldScanner implements FieldVisitor {
     }
     resumeAfter = --rowsLeft == 0 ? Optional.of(field) : Optional.empty();
     return resumeAfter.isEmpty();
+  }
+
+  /** A scan needs no sums, but the runs that it builds serve other visitors too. */
+  @Override
+  public long firstPeriod() {
+    return firstPeriod;
+  }
+
+  @Override
+  public boolean skips(FieldRun run) {
+    RecordVersion clearedAt = map.header().clearedAt();
+    boolean hasNoValue = run.areValuesUpTo(clearedAt);
+    boolean neverEnds = run.areValuesAfter(clearedAt) && run.firstEndMillis() == Long.MAX_VALUE;
+    boolean followsMap = neverEnds && map.ttl().filter(ttl -> run.areValuesUpTo(ttl.covers())).isPresent();
+    boolean hasOwnEnd = neverEnds && !hasNoValue && map.ttl().isEmpty();
+    boolean skips =
+        switch (filter) {
+          // A delete of the map has no use for the latest expiration.
+          case FieldFilter.All unused ->
+              hasMoreFields || !run.highestValueVersion().isAfter(clearedAt);
+          case FieldFilter.Inherited(var unused, long now) ->
+              hasNoValue || followsMap || hasOwnEnd || run.lastEndMillis() <= now * 1_000;
+          case FieldFilter.UpTo unused -> run.valueCount() == 0;
+          case FieldFilter.ExpiringBefore unused -> run.valueCount() == 0;
+        };
+    if (skips) {
+      highest = highest.max(run.highest());
+      latest = hasOwnEnd ? Expiration.NEVER : latest;
+    }
+    return skips;
   }
 }

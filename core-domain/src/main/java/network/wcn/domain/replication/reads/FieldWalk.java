@@ -19,14 +19,15 @@ import network.wcn.domain.record.StoredRecord;
  * Walks one replica's fields of a map in order. It passes the live ones on, and sums up the others.
  * An instance is used once.
  */
-public final class FieldWalk implements FieldVisitor {
+public final class FieldWalk implements RunVisitor {
   private final Optional<StoredRecord> header;
   private final MapState map;
   private final long unixMillis;
   private final long firstPeriod;
   private final FieldVisitor ofLive;
   private final Predicate<StoredField> ofDead;
-  private final Map<Long, Long> deadSums = new HashMap<>(0);
+  private final BiPredicate<FieldRun, Boolean> ofRun;
+ private final Map<Long, Long> deadSums = new HashMap<>(0);
   private long lastExpiredMillis;
   private RecordVersion highest = RecordVersion.NONE;
   private boolean isStopped;
@@ -36,13 +37,15 @@ public final class FieldWalk implements FieldVisitor {
    *
    * @param header the replica's copy of the map's header
    * @param ofDead gets the dead fields that another replica may lack
+ * @param ofRun gets a run and whether its values are live, and returns whether it does without the fields
    */
   public FieldWalk(
       Optional<StoredRecord> header,
       long unixMillis,
       long gcHorizonSeconds,
       FieldVisitor ofLive,
-      Predicate<StoredField> ofDead) {
+      Predicate<StoredField> ofDead, BiPredicate<FieldRun, Boolean> ofRun) {
+ this.ofRun = ofRun;
     MapState stored = MapState.of(header);
     this.header = header;
     this.map = stored.at(unixMillis);
@@ -84,11 +87,39 @@ public final class FieldWalk implements FieldVisitor {
     return !isStopped;
   }
 
-  private void addDead(Bytes field, RecordHeader stored) {
-    long period = DeadFields.periodOf(stored);
-    if (period >= firstPeriod) {
-      deadSums.merge(period, DeadFields.hashOf(field, stored), Long::sum);
+  @Override
+  public long firstPeriod() {
+    return firstPeriod;
+  }
+
+  /** Takes a run only if its values are all hidden, all expired or all live. */
+  @Override
+  public boolean skips(FieldRun run) {
+    RecordVersion clearedAt = map.header().clearedAt();
+    boolean isHidden = run.areValuesUpTo(clearedAt);
+    boolean isVisible = !isHidden && run.areValuesAfter(clearedAt);
+    boolean isExpired = isVisible && run.lastEndMillis() <= unixMillis;
+    boolean isLive = isVisible && run.firstEndMillis() > unixMillis;
+    if (!(isHidden || isExpired || isLive) || !ofRun.test(run, isLive)) {
+      return false;
     }
+    highest = highest.max(run.highest());
+    run.tombstoneSums().forEach(this::addSum);
+    if (isExpired) {
+      run.sumsOnceExpired().forEach(this::addSum);
+      lastExpiredMillis = Math.max(lastExpiredMillis, run.lastEndMillis());
+    }
+    return true;
+  }
+
+  private void addSum(long period, long sum) {
+    if (period >= firstPeriod) {
+      deadSums.merge(period, sum, Long::sum);
+    }
+  }
+
+  private void addDead(Bytes field, RecordHeader stored) {
+    addSum(DeadFields.periodOf(stored), DeadFields.hashOf(field, stored));
   }
 
   /** Returns whether a visitor has ended the walk. */

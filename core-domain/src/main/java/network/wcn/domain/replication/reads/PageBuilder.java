@@ -48,7 +48,7 @@ final class PageBuilder {
     this.wanted = wanted;
     this.maxCount = maxCount;
     this.limits = limits;
-    this.walk = new FieldWalk(header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead);
+    this.walk = new FieldWalk(header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead, this::addRun);
   }
 
   FieldWalk walk() {
@@ -66,13 +66,7 @@ final class PageBuilder {
     Bytes value = usesValue ? payload.get() : Bytes.empty();
     long ofVersion = MapSummary.hashOf(field, header.version());
     liveSum += ofVersion;
-    // Two writes may carry one version.
-    hash +=
-        Hashing.xxh3_64()
-            .hashLongLongLongToLong(
-                ofVersion,
-                header.valueVersion().micros(),
-                Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
+    hash += MapSummary.pageHashOf(ofVersion, header, value);
     if (wanted.detail() != Detail.DIGEST) {
       Expiration expiration =
           wanted.viewUnixMillis().isPresent()
@@ -80,6 +74,23 @@ final class PageBuilder {
               : walk.map().plainExpirationOf(header);
       entries.add(new MapEntry(field, new LiveRecord(value, expiration, header.version())));
     }
+    return true;
+  }
+
+  private boolean addRun(FieldRun run, boolean isLive) {
+    if (wanted.listsDead()) {
+      return false;
+    }
+    if (!isLive) {
+      return true;
+    }
+    if (!wanted.isCount() || wanted.detail() != Detail.DIGEST || count + run.valueCount() > maxCount) {
+      return false;
+    }
+    count += run.valueCount();
+    last = run.lastValue();
+    liveSum += run.versionSum();
+    hash += run.countHash();
     return true;
   }
 

@@ -183,11 +183,10 @@ public record StorageReads(
             records.read(MapHeader.keyOf(map)),
             now,
             gcHorizonSeconds.getAsLong());
-    records.visitMap(
-        map,
-        after,
+    FieldVisitor untilOverdue =
         (field, header, size, payload) ->
-            !isOverdue.getAsBoolean() && page.walk().visit(field, header, size, payload));
+            !isOverdue.getAsBoolean() && page.walk().visit(field, header, size, payload);
+    records.visitMap(map, after, page.walk().with(untilOverdue, unused -> true));
     return page;
   }
 

@@ -275,8 +275,7 @@ public final class SeededBugs {
                   "-1")
               .in(FEW_RECORDS),
           bug(
-                  "ofTwoValuesOfOneVersionTheFirstStays",
-                  0,
+                  "ofTwoValuesOfOneVersionTheFirstStays", 11,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0",
                   "true")
@@ -289,8 +288,7 @@ public final class SeededBugs {
                   "header -> !header.isDelete()")
               .in(FEW_RECORDS),
           bug(
-                  "aTtlChangeTravelsWithoutItsValue",
-                  0,
+                  "aTtlChangeTravelsWithoutItsValue", 16,
                   "WriteCoordination",
                   "calls.ask(call.replica(), /* round= */ 1, whole.get());",
                   "calls.answer(DONE);")

@@ -321,6 +321,7 @@ public final class SimulatedDatabase {
   }
 
   private long unixMillis() {
+ store.maps.onTime(clock.unixSeconds());
     return clock.unixMicros() / 1_000;
   }
 
@@ -557,7 +558,8 @@ public final class SimulatedDatabase {
   public void compact() {
     GcCutoff cutoff = gc.tick();
     long now = clock.unixSeconds();
-    store.compact((_, record) ->
+    store.maps.onTime(now);
+ store.compact((_, record) ->
         runsReference ? ReferenceDatabase.compacted(record, now) : compacted(record, cutoff));
   }
 

@@ -45,6 +45,9 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   /** The same records, because comparing two keys hashes both, which makes a search slow. */
   private final Map<RecordKey, StoredRecord> index = new HashMap<>();
 
+  /** So small that a map of a few fields has a tree of several levels. */
+  final MapIndex maps = new MapIndex(new MapIndex.Sizes(1, 1, 2, 1 << 20));
+
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
 
@@ -129,6 +132,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {
+    maps.beginWrite(List.of(key));
+    replace(key, record);
+    maps.endWrite();
+  }
+
+  private void replace(RecordKey key, Optional<StoredRecord> record) {
     sizeBytes += sizeOf(key, record) - sizeOf(key, read(key));
     record.ifPresentOrElse(kept -> synced.put(key, kept), () -> synced.remove(key));
     record.ifPresentOrElse(kept -> index.put(key, kept), () -> index.remove(key));
@@ -155,6 +164,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   void crash() {
+ maps.clear();
     unsynced.clear();
     highestVersions = new HighestVersions();
     writesSinceStart = 0;
@@ -172,7 +182,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     for (RecordKey key : List.copyOf(synced.keySet())) {
       StoredRecord record = synced.get(key);
       if (record != null) {
-        put(key, compactionFilter.apply(key, record));
+        replace(key, compactionFilter.apply(key, record));
       }
     }
   }
@@ -181,6 +191,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   void delete(Predicate<RecordKey> filter) {
     unsynced.clear();
     compact((key, record) -> filter.test(key) ? Optional.empty() : Optional.of(record));
+ maps.clear();
   }
 
   @Override
@@ -200,6 +211,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   @Override
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    if (visitor instanceof RunVisitor ofRuns && !runsReference.getAsBoolean()) {
+      IndexedWalk walk = maps.begin(map);
+      walk.run(this, after, ofRuns);
+      maps.end(walk);
+      return;
+    }
     for (Map.Entry<RecordKey, StoredRecord> entry : synced.entrySet()) {
       if (entry.getKey() instanceof RecordKey.Field fieldKey
           && fieldKey.map().equals(map)

@@ -1,0 +1,80 @@
+package network.wcn.app.db.store;
+
+/** Runs the {@link MapIndex} of a database. Thread-safe. */
+final class IndexedMaps {
+  /** The index may take one part in this many of the heap. */
+  private static final int HEAP_PARTS = 16;
+
+  @GuardedBy("this")
+  private final MapIndex index =
+      new MapIndex(MapIndex.Sizes.within(Runtime.getRuntime().maxMemory() / HEAP_PARTS));
+
+  /** Returns {@code store} with the index in front of it. */
+  RecordReader readerOf(RecordReader store) {
+    return new RecordReader() {
+      @Override
+      public Optional<StoredRecord> read(RecordKey key) {
+        return store.read(key);
+      }
+
+      @Override
+      public Optional<RecordHeader> readHeader(RecordKey key) {
+        return store.readHeader(key);
+      }
+
+      @Override
+      public Optional<RecordVersion> versionBound(RecordKey key) {
+        return store.versionBound(key);
+      }
+
+      @Override
+      public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+        visit(store, map, after, visitor);
+      }
+    };
+  }
+
+  void visit(RecordReader store, MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    if (!(visitor instanceof RunVisitor ofRuns)) {
+      store.visitMap(map, after, visitor);
+      return;
+    }
+    IndexedWalk walk;
+    synchronized (this) {
+      walk = index.begin(map);
+    }
+    try {
+      walk.run(store, after, ofRuns);
+    } finally {
+      synchronized (this) {
+        index.end(walk);
+      }
+    }
+  }
+
+  List<MergeResult> apply(RecordStore store, List<Merge> batch) {
+ List<RecordKey> keys = batch.stream().map(Merge::key).toList();
+    synchronized (this) {
+      index.beginWrite(keys);
+    }
+    try {
+      return store.apply(batch);
+    } finally {
+      synchronized (this) {
+        index.endWrite();
+      }
+    }
+  }
+
+  synchronized void onTime(long unixSeconds) {
+    index.onTime(unixSeconds);
+  }
+
+  synchronized void clear() {
+    index.clear();
+  }
+
+  synchronized long sizeBytes() {
+ return index.sizeBytes();
+ }
+}
