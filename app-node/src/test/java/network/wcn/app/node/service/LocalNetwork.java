@@ -97,6 +97,7 @@ public final class LocalNetwork implements AutoCloseable {
   private final Map<String, Server> servers = new LinkedHashMap<>();
   private final Map<Integer, UnaryOperator<RpcTransport>> modifications = new HashMap<>();
   private final Map<Integer, WallClock> nodeClocks = new HashMap<>();
+  private final Map<Integer, WallClock> databaseClocks = new HashMap<>();
   private final FakeCluster cluster;
   private long reserveBytes = DEFAULT_RESERVE_BYTES;
   private final RpcTransport inspector = transport(key(19));
@@ -347,7 +348,8 @@ public final class LocalNetwork implements AutoCloseable {
                 engine,
                 "ROCKSDB_DIR",
                 data.toString()));
-    EngineGcTime gcTime = new EngineGcTime(clock);
+    WallClock own = databaseClocks.getOrDefault(slot, clock);
+    EngineGcTime gcTime = new EngineGcTime(own);
     start(
         name,
         new DatabaseServer(
@@ -355,7 +357,7 @@ public final class LocalNetwork implements AutoCloseable {
                 settings.storage().engine().engine(false, gcTime, metrics),
                 () -> transport(key),
                 metrics,
-                clock,
+                own,
                 gcTime,
                 ticker)
             ::start);
@@ -382,6 +384,14 @@ public final class LocalNetwork implements AutoCloseable {
     stop("node" + slot);
     nodeClocks.put(slot, () -> clock.unixMicros() + TimeUnit.MICROSECONDS.convert(skew));
     startNode(slot);
+  }
+
+  /** Restarts a node and its database with a clock that is ahead by {@code skew}. */
+  public void skewMachine(int slot, Duration skew) throws IOException {
+    stop("db" + slot);
+    databaseClocks.put(slot, () -> clock.unixMicros() + TimeUnit.MICROSECONDS.convert(skew));
+    startDatabase(slot, directoryOf(slot));
+    skewNode(slot, skew);
   }
 
   public void startNode(int slot) throws IOException {
