@@ -89,13 +89,14 @@ final class KeyCommands {
     if (string.isEmpty() && hash.isEmpty()) {
       throw noSuchKey();
     }
-    StoredCell target = store.storedString(to);
-    boolean _ = target.existsForUpdate();
-    // Not target.set, which would delete a value that has expired only by this gateway's clock.
-    string.ifPresentOrElse(
-        value -> target.record().set(value.bytes(), value.expiration()), target::delete);
+    if (!store.mode().coversWholeKeys()) {
+      replacePerRecord(store, to, string);
+    } else if (string.isPresent()) {
+      var _ = store.setString(to, _ -> string.get());
+    } else {
+      delete(store, to);
+    }
     try {
-      store.storedHash(to).delete();
       hash.ifPresent(fields -> fields.copyTo(store.storedHash(to)));
       delete(store, from);
     } catch (ErrorReplyException | KeyTooLargeException e) {
@@ -103,6 +104,15 @@ final class KeyCommands {
       throw ErrorReplyException.ofPartialWrite(e);
     }
     return Reply.OK;
+  }
+
+  private static void replacePerRecord(Store store, Bytes key, Optional<Value> string) {
+    StoredCell target = store.storedString(key);
+    boolean _ = target.existsForUpdate();
+    // Not target.set, which would delete a value that has expired only by this gateway's clock.
+    string.ifPresentOrElse(
+        value -> target.record().set(value.bytes(), value.expiration()), target::delete);
+    store.storedHash(key).delete();
   }
 
   private static ErrorReplyException noSuchKey() {
