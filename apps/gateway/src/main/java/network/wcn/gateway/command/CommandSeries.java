@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import network.wcn.client.OperationException;
 import network.wcn.client.UpdateSeries;
@@ -26,6 +27,9 @@ import network.wcn.wire.encryption.UnreadableValueException;
  */
 public final class CommandSeries {
   private static final int MIN_KEYS = 2;
+
+  /** A larger reply ends the series, because only a command that runs alone charges its memory. */
+  private static final int MAX_REPLY_BYTES = 16 << 10;
 
   /** Shrinks when a series ends early, because the reads for the later keys were wasted. */
   private int maxKeys = Integer.MAX_VALUE;
@@ -51,12 +55,20 @@ public final class CommandSeries {
 
     @Override
     public void accept(KeyDraft draft) {
-      replies =
-          commands.stream()
-              .map(work ->
-                  ErrorReplyException.replyUnlessRefused(
-                      () -> work.steps().apply(work.store().inStep(draft))))
-              .toList();
+      replies = commands.stream().map(work -> replyOf(work, draft)).toList();
+    }
+
+    private static Reply replyOf(Action.Work work, KeyDraft draft) {
+      AtomicLong replyBytes = new AtomicLong();
+      Store step =
+          work.store()
+              .inStep(draft)
+              .metered(bytes -> {
+                if (replyBytes.addAndGet(bytes) > MAX_REPLY_BYTES) {
+                  throw KeyTooLargeException.ofBytes();
+                }
+              });
+      return ErrorReplyException.replyUnlessRefused(() -> work.steps().apply(step));
     }
 
     List<Reply> repliesAfter(Optional<OperationException> failure) {
