@@ -5,11 +5,10 @@ import (
 	"slices"
 )
 
-// A watch is what the model knows of one WATCH. EXEC may commit only if the key is as it was at the
-// WATCH and at the read that followed it. It may fail only if the key was written or has expired.
+// A watch is what the model knows of one WATCH. EXEC may commit only if the key has not changed
+// since, even for a moment. It may fail only if the key was written or has expired.
 type watch struct {
-	seen       string // The key at the WATCH.
-	hasMisread bool   // Whether the read has seen anything else.
+	hasChanged bool
 	isTouched  bool
 }
 
@@ -34,6 +33,7 @@ func step(before world, each request) []any {
 func (w world) after(key state, isWritten bool) world {
 	next := world{key, map[int64]watch{}}
 	for number, own := range w.watches {
+		own.hasChanged = own.hasChanged || fmt.Sprint(key) != fmt.Sprint(w.key)
 		own.isTouched = own.isTouched || isWritten
 		next.watches[number] = own
 	}
@@ -44,23 +44,18 @@ func (w world) serve(each request) []any {
 	if each.watch != 0 {
 		w = w.after(w.key, false)
 		own, isOpen := w.watches[each.watch]
-		now := fmt.Sprint(w.key)
 		switch {
 		case each.commands[0][0] == "WATCH":
-			w.watches[each.watch] = watch{seen: now}
+			w.watches[each.watch] = watch{}
 			return []any{w}
 		case !isOpen:
 			return nil // A pipelined read comes after its WATCH.
-		case each.wrapper == "":
-			own.hasMisread = own.hasMisread || own.seen != now
-			w.watches[each.watch] = own
-		default:
+		case each.wrapper != "":
 			delete(w.watches, each.watch)
-			mayCommit := own.seen == now && !own.hasMisread
-			if each.hasLostWatch() && own.isTouched || each.replies == nil && !mayCommit {
+			if each.hasLostWatch() && own.isTouched || each.replies == nil && own.hasChanged {
 				return []any{w}
 			}
-			if each.hasLostWatch() || !mayCommit {
+			if each.hasLostWatch() || own.hasChanged {
 				return nil
 			}
 		}

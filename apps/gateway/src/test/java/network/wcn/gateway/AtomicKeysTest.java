@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import network.wcn.client.Records;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.admission.RequestLimits;
 import org.junit.jupiter.api.AutoClose;
@@ -120,12 +122,42 @@ class AtomicKeysTest {
         .endsWith(reply);
   }
 
-  /** Redis aborts both transactions. */
   @ParameterizedTest
-  @CsvSource({"60, *[:2]", "61, *[]"})
-  void watchNoticesAnExpiryOnlyIfItDiffers(int seconds, String reply) {
+  @ValueSource(ints = {60, 61})
+  void watchNoticesAnyExpire(int seconds) {
     var _ = send("HSET h " + fields(2), "EXPIRE h 60", "WATCH h", "EXPIRE h " + seconds);
-    assertThat(send("MULTI", "HLEN h", "EXEC")).endsWith(reply);
+    assertThat(send("MULTI", "HLEN h", "EXEC")).endsWith("*[]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PING, *[:0]", "HSET h f1024 1, *[]", "HDEL h f500, *[]", "HSET h g 1, *[]"})
+  void watchCoversAHashOfAnySize(String between, String reply) {
+    var _ = send("HSET h " + fields(1_025));
+    assertThat(send("WATCH h", "HGET h f0", between)).startsWith("+OK", "$1");
+    assertThat(send("MULTI", "HSET h f0 2", "EXEC")).endsWith(reply);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DEL k, SET k 1, DEL k",
+    "DEL k, HSET k a 1, DEL k",
+    "DEL k, SADD k a, SREM k a",
+    "DEL k, SET k 1 PX 5, PING",
+    "HSET k a 1, HSET k b 2, HDEL k b"
+  })
+  void watchNoticesWhatIsCreatedAndGoneAgain(String setUp, String create, String remove) {
+    for (String request : List.of(setUp, "WATCH k", create, remove)) {
+      assertThat(client.call(request)).doesNotStartWith("-");
+    }
+    gateway.network.advance(Duration.ofMillis(10));
+    assertThat(send("MULTI", "SET k new", "EXEC")).endsWith("*[]");
+  }
+
+  @Test
+  void aWatchEndsBeforeReplicasForgetADelete() {
+    var _ = send("WATCH k");
+    gateway.network.advance(Duration.ofMinutes(46));
+    assertThat(send("MULTI", "SET k new", "EXEC")).endsWith("*[]");
   }
 
   @ParameterizedTest
@@ -245,23 +277,41 @@ class AtomicKeysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {1, 1_024})
-  void persistRemovesTheTtlOfANativeClientsMap(int count) {
+  @ValueSource(ints = {1, 1_025})
+  void theTtlsOfANativeClientsFieldsAreNotTheMaps(int count) {
     fillNatively(count);
 
-    assertThat(send("PERSIST h", "TTL h", "PERSIST h")).containsExactly(":1", ":-1", ":0");
+    assertThat(send("TTL h", "PERSIST h", "EXPIRE h 900", "PERSIST h"))
+        .containsExactly(":-1", ":0", ":1", ":1");
     gateway.network.advance(Duration.ofSeconds(200));
-    assertEquals(":" + count, client.call("HLEN h"));
+    assertEquals(":0", client.call("HLEN h"));
   }
 
   @Test
-  void persistOfALargeMapOfANativeClientIsRefusedUntilTheMapHasItsOwnTtl() {
-    fillNatively(1_025);
+  void aLongerTtlOfItsMapProlongsNoField() {
+    Records records = gateway.app.records();
+    Bytes value = Bytes.utf8("v");
+    Duration brief = Duration.ofSeconds(5);
+    records.hset("plain", "f", "v", brief);
+    records
+        .key("plain")
+        .update(key -> {
+          key.map().expire(Duration.ofHours(1));
+          return true;
+        });
+    records
+        .key("together")
+        .update(key -> {
+          key.map().field("f").set(value, brief);
+          key.map().expire(Duration.ofHours(1));
+          return true;
+        });
+    assertThat(send("HLEN plain", "HLEN together")).containsOnly(":1");
 
-    assertThat(client.call("PERSIST h")).startsWith("-NOPERM");
-    assertThat(send("EXPIRE h 100", "PERSIST h")).containsExactly(":1", ":1");
-    gateway.network.advance(Duration.ofSeconds(200));
-    assertEquals(":1025", client.call("HLEN h"));
+    gateway.network.advance(Duration.ofSeconds(7));
+
+    assertThat(records.hget("plain", "f")).isEmpty();
+    assertThat(records.hget("together", "f")).isEmpty();
   }
 
   @Test
@@ -307,15 +357,15 @@ class AtomicKeysTest {
         .endsWith("+OK", WRONG_TYPE, ":60");
   }
 
-  @Test
-  void withLinearizableStringsAPlainSetDoesToo() throws IOException {
-    try (TestGateway strict = new TestGateway(Map.of("GATEWAY_LINEARIZABLE_STRINGS", "true"));
-        RespClient user = strict.connect()) {
-      assertThat(
-              user.pipeline(
-                  List.of("HSET k f 1", "SET k v", "HGET k f", "SADD s m", "MSET s 1", "MGET k s")))
-          .containsExactly(":1", "+OK", WRONG_TYPE, ":1", "+OK", "*[$v $1]");
-      assertEquals(0, strict.app.records().hcard("s"));
-    }
+  @ParameterizedTest
+  @CsvSource({"SET k v PX 900", "PSETEX k 900 v", "MSET k v"})
+  void aReplacedHashDoesNotReturnWhenTheStringExpires(String set) {
+    assertEquals(":1025", client.call("HSET k " + fields(1_025)));
+    assertEquals("+OK", client.call(set));
+    assertThat(send("GET k", "HGET k f1", "PEXPIRE k 900")).containsExactly("$v", WRONG_TYPE, ":1");
+
+    gateway.network.advance(Duration.ofSeconds(1));
+
+    assertThat(send("HGETALL k", "EXISTS k")).containsExactly("*[]", ":0");
   }
 }

@@ -2,18 +2,11 @@ package network.wcn.gateway;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Map;
 import java.util.stream.IntStream;
-import network.wcn.app.base.http.Readiness;
-import network.wcn.app.base.lifecycle.Lifecycle;
 import network.wcn.app.node.service.LocalNetwork;
 import network.wcn.app.node.service.TestNetwork;
-import network.wcn.client.ClientClocks;
 import network.wcn.client.Records;
 import network.wcn.clientapp.AppNetwork;
-import network.wcn.clientapp.ClientApp;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.membership.ContractCall;
@@ -28,7 +21,6 @@ import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.harness.Waiting;
-import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
 import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
@@ -42,7 +34,7 @@ final class ClockedNetwork implements AutoCloseable {
   final RespClient redis;
 
   private final LocalNetwork servers;
-  private final Lifecycle lifecycle;
+  private final ClockedGateway gateway;
 
   /** The databases are {@code db0} to {@code db2} in {@code directory}. */
   ClockedNetwork(Path directory, String engine, WallClock clock, NetworkReleases releases)
@@ -51,23 +43,9 @@ final class ClockedNetwork implements AutoCloseable {
     ContractSettings contract =
         ReleaseSettings.appliedTo(SettingsCodec.encode(unlimited), releases);
     servers = new LocalNetwork(directory, REPLICAS, clock, contract, engine);
-    Map<String, String> variables = AppNetwork.variablesOf(servers, REPLICAS);
-    variables.put("GATEWAY_PORT", "0");
-    variables.put("WCN_OPERATION_TIMEOUT_MS", "60000");
-    GatewaySettings settings = GatewaySettings.from(variables);
-    Readiness readiness = new Readiness();
-    lifecycle = new Lifecycle(readiness, Ticker.system());
-    ClientApp app =
-        new ClientApp(
-            settings.app(),
-            () -> ClientClocks.connect(settings.app().network().builder(), clock),
-            lifecycle,
-            readiness);
-    records = app.records();
-    GatewayServer gateway =
-        new GatewayServer(
-            settings, app, () -> Instant.EPOCH.plus(clock.unixMicros(), ChronoUnit.MICROS));
-    redis = new RespClient(gateway.listen().port());
+    gateway = new ClockedGateway(AppNetwork.variablesOf(servers, REPLICAS), clock);
+    records = gateway.records;
+    redis = gateway.redis;
   }
 
   /** Finalizes a release, and waits until all nodes know. */
@@ -99,8 +77,7 @@ final class ClockedNetwork implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    redis.close();
-    lifecycle.shutDown();
+    gateway.close();
     servers.close();
   }
 }

@@ -121,10 +121,10 @@ class DifferencesTest {
   }
 
   @Test
-  void aPlainSetLeavesAHashOfItsNameAndBothAreServed() {
+  void aNativeClientsSetLeavesAHashOfItsNameAndBothAreServed() {
+    expect("HSET k f v => :1");
+    gateway.app.records().set("k", "v", Duration.ofHours(1));
     expect(
-        "HSET k f v => :1",
-        "SET k v => +OK",
         "TYPE k => +string",
         "APPEND k w => :2",
         "HSET k g v => :1",
@@ -317,7 +317,7 @@ class DifferencesTest {
   void aFailedWriteSaysThatItMayTakeEffect() {
     gateway.network.failNextWriteAfterApplying(OperationException.Kind.TIMEOUT);
     String reply = client.call("SET s v");
-    assertTrue(reply.matches("-TRYAGAIN .*; the write may still take effect"), reply);
+    assertTrue(reply.startsWith("-UNKNOWN it is unknown whether the write was applied"), reply);
     expect("GET s => $v");
     gateway.network.setAvailable(false);
     assertTrue(client.call("MGET s t").startsWith("-TRYAGAIN "));

@@ -8,9 +8,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Draws requests to which the gateway and Valkey give the same replies. It avoids what the table of
- * commands names as different: {@code SET} replaces no hash. Without atomic keys, a hash has a TTL
- * as a whole or in its fields. {@link Replies} says how times are written.
+ * Draws requests to which the gateway and Valkey give the same replies. {@link #draw} also suits
+ * compatible mode, where {@code SET} replaces no hash, and a hash has a TTL as a whole or in its
+ * fields. {@link Replies} says how times are written.
  */
 final class RandomCommands {
   private final SplittableRandom random;
@@ -50,11 +50,17 @@ final class RandomCommands {
       switch (random.nextInt(12)) {
         case 0 -> requests.add("HSET k " + AtomicKeysTest.fields(130));
         case 1 ->
-            requests.addAll(List.of("WATCH k", withoutExpiry(), "MULTI", ofWholeKey(), "EXEC"));
+            requests.addAll(
+                List.of("WATCH k", ofWholeKey(), ofWholeKey(), "MULTI", ofWholeKey(), "EXEC"));
         case 2, 3 ->
             requests.addAll(List.of("MULTI", ofWholeKey(), ofWholeKey(), ofWholeKey(), "EXEC"));
         case 4 -> requests.add("EVAL return%20redis.pcall(unpack(ARGV)) 1 k " + ofWholeKey());
         case 5 -> requests.add("TTL k");
+        case 6 ->
+            requests.addAll(
+                List.of(
+                    any("SET other 2", "SADD others a"),
+                    any("RENAME other k", "RENAME others k", "RENAME k renamed")));
         default -> requests.add(ofWholeKey());
       }
     }
@@ -98,18 +104,16 @@ final class RandomCommands {
         lifetimeQuery() + " " + key);
   }
 
-  /** {@code WATCH} misses an expiry that equals the current one. */
-  private String withoutExpiry() {
-    return Stream.generate(this::ofWholeKey)
-        .filter(request -> !request.matches("P?EXPIRE(AT)? .*"))
-        .findFirst()
-        .orElseThrow();
-  }
-
   private String ofWholeKey() {
     Supplier<String> name = () -> any("a", "f0", "f1", "f129");
     return any(
         any("DEL k", "PERSIST k", "SET k 1 XX", "GETDEL k", expiry("k", true)),
+        any(
+            "SET k 1",
+            "SET k 1 " + lifetimeOption(),
+            "SETEX k " + seconds() + " 1",
+            "MSET k 1",
+            "GET k"),
         "EXPIRE k " + seconds() + any("", "", " NX", " XX"),
         any("TYPE k", "EXISTS k", "HLEN k", "SCARD k"),
         "HSET k " + some(() -> name.get() + " 2"),

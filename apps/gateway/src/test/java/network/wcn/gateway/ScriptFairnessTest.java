@@ -75,7 +75,9 @@ class ScriptFairnessTest {
   void aWaitingScriptDoesNotHoldItsKey() {
     String readThenLoop =
         "EVAL " + RespClient.word("redis.call('get', KEYS[1]) while true do end") + " 1 ";
-    var running = inBackground(List.of(ENDLESS + "a", ENDLESS + "b"));
+    var running =
+        CompletableFuture.allOf(
+            inBackground(List.of(ENDLESS + "a")), inBackground(List.of(ENDLESS + "b")));
     awaitWaiting("long", 1);
     var waiting = inBackground(List.of(readThenLoop + "lock"));
     awaitWaiting("long", 2);
@@ -121,7 +123,10 @@ class ScriptFairnessTest {
 
   @Test
   void aBacklogOfEndlessScriptsIsToldToRetry() throws IOException {
-    try (TestGateway strict = new TestGateway(Map.of("GATEWAY_SCRIPT_TIMEOUT_MS", "100"));
+    try (TestGateway strict =
+            new TestGateway(
+                Map.of(
+                    "GATEWAY_SCRIPT_TIMEOUT_MS", "100", "GATEWAY_MAX_PARALLEL_COMMANDS", "128"));
         RespClient careless = strict.connect()) {
       List<String> replies =
           careless.pipeline(IntStream.range(0, 60).mapToObj(i -> ENDLESS + i).toList());

@@ -100,6 +100,7 @@ class WithoutAtomicKeysTest {
     Bytes marks = MapTtl.NOTE_PREFIX.concat(Bytes.utf8("h"));
     records.hset("h", "own", "1", Duration.ofSeconds(50));
     records.hset("h", "other", "1", Duration.ofSeconds(60));
+    records.at(marks).set(Bytes.empty(), records.hgetExp("h", "other").orElseThrow());
     records
         .at(marks, Bytes.utf8("own"))
         .set(Bytes.empty(), records.hgetExp("h", "own").orElseThrow());

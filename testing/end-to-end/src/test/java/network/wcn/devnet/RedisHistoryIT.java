@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Has Porcupine check random Redis commands against a model of Redis. They go through two gateways
- * whose clocks are 0.6 s apart.
+ * whose clocks are 40 s ahead and 40 s behind.
  *
  * @see "docs/internals/auditing.md#histories-of-real-processes"
  */
@@ -35,7 +35,7 @@ class RedisHistoryIT {
     try (TestDevnet network = start()) {
       try (SkewedGateways gateways = new SkewedGateways(network);
           RedisHistory history =
-              new RedisHistory("redis", List.of(gateways.start(AHEAD), gateways.start(BEHIND)))) {
+              new RedisHistory("redis", List.of(gateways.start("+40s"), gateways.start("-40s")))) {
         history.awaitReplies(20);
         kill(network, history, "1/db", "2/db");
         kill(network, history, "3/db", "4/node-1", "5/node-1");

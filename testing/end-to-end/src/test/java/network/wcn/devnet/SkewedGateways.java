@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import network.wcn.gateway.Main;
 import network.wcn.tck.process.ChildProcess;
 
-/** Gateways of a devnet whose clocks are wrong, and whose strings are linearizable. */
+/** Gateways of a devnet whose clocks are wrong. */
 final class SkewedGateways implements AutoCloseable {
   static final String AHEAD = "+0.3s";
   static final String BEHIND = "-0.3s";
@@ -33,7 +33,6 @@ final class SkewedGateways implements AutoCloseable {
     Map<String, String> variables = builder.environment();
     variables.put("FAKETIME_DONT_FAKE_MONOTONIC", "1");
     variables.put("FAKETIME_FORCE_MONOTONIC_FIX", "0");
-    variables.put("GATEWAY_LINEARIZABLE_STRINGS", "true");
     variables.put("GATEWAY_PORT", "0");
     variables.remove("METRICS_SERVER_PORT");
     gateways.add(ChildProcess.start(builder));

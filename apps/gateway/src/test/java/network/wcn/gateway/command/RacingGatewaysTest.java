@@ -121,7 +121,8 @@ class RacingGatewaysTest {
 
   @Test
   void watchCoversAHashBesideAString() {
-    var _ = run(other, "HSET h f 1; SET h string");
+    var _ = run(other, "HSET h f 1");
+    otherClient.namespace(key).set("h", "string", Duration.ofDays(1));
     assertWatchNotices(() -> assertEquals(Reply.of(2), run(other, "HINCRBY h f 1")));
   }
 

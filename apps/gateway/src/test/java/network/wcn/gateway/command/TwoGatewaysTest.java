@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import network.wcn.client.InMemoryNetwork;
 import network.wcn.client.Pipeline;
 import network.wcn.client.Records;
+import network.wcn.client.SkewedClients;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
@@ -38,12 +39,15 @@ class TwoGatewaysTest {
     return new Store(
         own.privateNamespace(key),
         network::now,
-        new Store.Options(Duration.ofDays(1), false, false, false));
+        new Store.Options(Duration.ofDays(1), false, /* allowsNonAtomic= */ true, false));
   }
 
   @ParameterizedTest
   @CsvSource({
-    "GET new, 1",
+    "GET s, 1",
+    "GET new, 2",
+    "SET new v, 1",
+    "SET h v, 1",
     "EXISTS new, 1",
     "SET new v NX, 1",
     "SET s v NX, 1",
@@ -106,6 +110,20 @@ class TwoGatewaysTest {
     assertEquals(Reply.of(1), run(other, "PEXPIRE s 99500 LT"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"SET k new", "MSET k new", "SET from new; RENAME from k"})
+  void aStringReplacesWhatWasWrittenByAClockThatIsAhead(String requests) {
+    try (WcnClient ahead = SkewedClients.ahead(network, Duration.ofSeconds(2))) {
+      ahead.privateNamespace(key).set("k", "old", Duration.ofDays(1));
+      ahead.privateNamespace(key).hset("k", "f", "old", Duration.ofDays(1));
+    }
+
+    assertEquals(Reply.OK, run(one, requests));
+
+    assertEquals(Reply.of("new"), run(other, "GET k"));
+    assertEquals(0, client.privateNamespace(key).hcard("k"));
+  }
+
   @Test
   void persistRemovesADefaultTtl() {
     var _ = run(one, "INCR s; PERSIST s; INCR s");
@@ -142,8 +160,7 @@ class TwoGatewaysTest {
           new Store(
               own.privateNamespace(key),
               () -> limited.now().plusSeconds(5),
-              new Store.Options(
-                  TimeToLive.MAX, false, false, false,  false));
+              new Store.Options(TimeToLive.MAX, false, false, false, false));
 
       assertEquals(Reply.OK, run(fast, "MSET k v"));
     }

@@ -18,7 +18,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import network.wcn.client.InMemoryNetwork;
+import network.wcn.client.OperationException;
 import network.wcn.client.Records;
 import network.wcn.client.WcnClient;
 import network.wcn.clientapp.TcpListener;
@@ -72,6 +74,19 @@ class ConnectionTest {
     channel.runPendingTasks();
   }
 
+  private void runAll() {
+    while (!started.isEmpty()) {
+      run(0);
+    }
+  }
+
+  /** Lets the gateway learn that the network has atomic keys. */
+  private void sendFirstCommand() {
+    send("INCR first\r\n");
+    runAll();
+    assertEquals(":1\r\n", received());
+  }
+
   private String received() {
     channel.runPendingTasks();
     StringBuilder text = new StringBuilder();
@@ -109,28 +124,29 @@ class ConnectionTest {
   }
 
   @Test
-  void getAndPlainSetNeedNoWorker() {
+  void aGetNeedsAWorkerOnlyIfItFindsNoString() {
     serve(open, 16, channel.eventLoop());
+    sendFirstCommand();
     records.hset("h", "f", "v", Duration.ofHours(1));
-    send("SET a 1 EX 9\r\nGET a\r\nSETEX a 9 2\r\nGET a\r\nSET a 3 PXAT 1\r\nGET a\r\nGET h\r\n");
+    send("GET first\r\n");
+    assertEquals("$1\r\n1\r\n", received());
 
-    assertThat(received().replace("\r\n", " ")).startsWith("+OK $1 1 +OK $1 2 +OK $-1 -WRONGTYPE");
-    assertThat(started).isEmpty();
+    send("GET absent\r\nGET h\r\n");
+    assertThat(started).hasSize(2);
+    runAll();
+    assertThat(received()).startsWith("$-1\r\n-WRONGTYPE");
   }
 
   @Test
-  void locksAndCountersNeedNoWorkerOnceTheNetworkIsKnownToHaveAtomicKeys() {
+  void setsLocksAndCountersNeedNoWorkerOnceTheNetworkIsKnownToHaveAtomicKeys() {
     serve(open, 16, channel.eventLoop());
-    send("INCR first\r\n");
-    run(0);
-    assertEquals(":1\r\n", received());
+    sendFirstCommand();
 
-    send("SET lock a NX EX 9\r\nINCR count\r\n");
+    send("SET lock a NX EX 9\r\nINCR count\r\nSET s v\r\n");
 
     assertThat(started).isEmpty();
     await()
-        .until(
-            () -> records.getString("lock").isPresent() && records.getString("count").isPresent());
+        .until(() -> Stream.of("lock", "count", "s").allMatch(key -> records.get(key).isPresent()));
   }
 
   @Test
@@ -162,22 +178,57 @@ class ConnectionTest {
   }
 
   @Test
-  void withALimitOfOneEachCommandWaitsAndNothingMoreIsRead() {
+  void withALimitOfOneAFlagIsNotWrittenBeforeItsData() {
     serve(open, 1);
-    send("SET a 1\r\nSET b 1\r\n");
-    assertEquals(1, started.size());
+    send("HSET data f 1\r\nHSET flag f 1\r\nHGET data f\r\n");
+    while (!started.isEmpty()) {
+      assertThat(started).hasSize(1);
+      run(0);
+      assertThat(records.hcard("flag")).isLessThanOrEqualTo(records.hcard("data"));
+    }
+    assertEquals(":1 :1 $1 1 ", received().replace("\r\n", " "));
+  }
+
+  @Test
+  void consecutiveCommandsOnOneKeyAreOneUpdate() {
+    serve(open, 1);
+    sendFirstCommand();
+    long before = client.routeCounts().coordinator();
+
+    send("SET a 1\r\nINCR a\r\nGET a\r\nHSET a f v\r\nEXPIRE a 9\r\n");
+    runAll();
+
+    assertThat(received()).matches("\\+OK\r\n:2\r\n\\$1\r\n2\r\n-WRONGTYPE.*\r\n:1\r\n");
+    assertEquals(1, client.routeCounts().coordinator() - before);
+  }
+
+  @Test
+  void aReplyThatIsTooLargeIsRefusedAlsoBetweenWrites() {
+    serve(open, 1);
+    sendFirstCommand();
+    records.set("a", "x".repeat(300_000), Duration.ofHours(1));
+
+    send("EXPIRE a 9\r\nGET a\r\nEXPIRE a 8\r\n");
+    runAll();
+
+    assertThat(received()).matches(":1\r\n-ERR the reply has more than.*\r\n:1\r\n");
+  }
+
+  @Test
+  void nothingMoreIsReadWhileManyCommandsWait() {
+    serve(open, 1);
+    send("HLEN h\r\n".repeat(200));
     assertFalse(channel.config().isAutoRead());
-    run(0);
+    runAll();
     assertTrue(channel.config().isAutoRead());
   }
 
   @Test
   void anEndingGatewayAnswersWhatItHasRead() {
     serve(open, 1);
-    send("SET a 1\r\nSET b 1\r\n");
+    send("MSET a 1\r\nMSET b 1\r\n");
     channel.pipeline().fireUserEventTriggered(TcpListener.Event.DRAIN);
-    run(0);
-    run(0);
+    runAll();
     assertEquals("+OK\r\n+OK\r\n", received());
     assertFalse(channel.isOpen());
   }
@@ -185,24 +236,22 @@ class ConnectionTest {
   @Test
   void writesOfAClientThatHasLeftAreStillMade() {
     serve(open, 1);
-    send("SET a 1\r\nSET b 1\r\n");
+    send("MSET a 1\r\nMSET b 1\r\n");
     var _ = channel.close();
-    run(0);
-    run(0);
+    runAll();
     assertTrue(records.get("b").isPresent());
   }
 
   @Test
   void commandsThatWaitForOneThatMeetsAnOutageFailWithItUnrun() {
     serve(open, 3);
-    send("SET a 1\r\nSET a 2\r\nGET a\r\nSET a 3\r\n");
+    send("MSET a 1\r\nMSET a 2\r\nGET a\r\nMSET a 3\r\n");
     network.setAvailable(false);
     run(0);
     network.setAvailable(true);
-    run(0);
+    runAll();
 
-    assertThat(received())
-        .matches("-TRYAGAIN .*may still take effect\r\n(-TRYAGAIN not run.*\r\n){2}\\+OK\r\n");
+    assertThat(received()).matches("-TRYAGAIN refused.*\r\n(-TRYAGAIN not run.*\r\n){2}\\+OK\r\n");
   }
 
   @Test
@@ -210,10 +259,10 @@ class ConnectionTest {
     serve(open, 1);
     send("SET a 1\r\nSET b 1\r\nSET c 1\r\n");
     var _ = channel.close();
-    network.setAvailable(false);
-    run(0);
+    network.failNext(OperationException.Kind.NETWORK);
+    runAll();
 
-    assertThat(started).isEmpty();
+    assertThat(Stream.of("a", "b", "c")).allMatch(key -> records.get(key).isEmpty());
   }
 
   @Test
@@ -221,13 +270,12 @@ class ConnectionTest {
     serve(open, 1);
     send("SET a 1\r\n");
     network.setAvailable(false);
-    run(0);
+    runAll();
     network.setAvailable(true);
 
-    send("SET a 1\r\nSET b 1\r\n");
+    send("MSET a 1\r\nMSET b 1\r\n");
     var _ = channel.close();
-    run(0);
-    run(0);
+    runAll();
 
     assertTrue(records.get("b").isPresent());
   }
