@@ -113,21 +113,21 @@ tests:
             exp_annotations:
               summary: stuck has stopped making progress with anti-entropy. Check whether it can reach the other operators.
 
-  - name: a replica that lacks writes or holds up GC is named, until it is given up
+  - name: a replica that lacks writes or holds up GC is named, until it has caught up
     interval: 1m
     input_series:
       - {series: 'wcn_node_caught_up{instance="a"}', values: "0x100"}
       - {series: 'wcn_node_gc_held_bytes{instance="a"}', values: "5000000x100"}
-      - {series: 'wcn_node_repair_missed_rounds{instance="a", operator="0x3", name="c"}', values: "1x10 2x10 15x80"}
+      - {series: 'wcn_node_repair_missed_rounds{instance="a", operator="0x3", name="c"}', values: "1x10 2x10 15x20 0x60"}
     alert_rule_test:
       - {alertname: WcnTombstoneGcHeldUp, eval_time: 5m}
       - alertname: WcnTombstoneGcHeldUp
-        eval_time: 15m
+        eval_time: 30m
         exp_alerts:
           - exp_labels: {instance: a, operator: "0x3", name: c}
             exp_annotations:
-              summary: a keeps 5MB of tombstones for c. Start or replace that replica.
-      - {alertname: WcnTombstoneGcHeldUp, eval_time: 30m}
+              summary: a spends 5MB of disk space on tombstones, because GC is waiting for c. Start that machine, or run wcn network replace or wcn network remove.
+      - {alertname: WcnTombstoneGcHeldUp, eval_time: 50m}
       - {alertname: WcnNotCaughtUp, eval_time: 30m}
       - alertname: WcnNotCaughtUp
         eval_time: 61m

@@ -166,10 +166,6 @@ groups:
         for: 15m
         annotations:
           summary: "{{ $labels.instance }}: a registered node of key space {{ $labels.key_space }} does not answer; start it or open its port, or run key-space add again if it was replaced."
-      - alert: WcnReplicaGivenUp
-        expr: wcn_node_repair_missed_rounds > 14
-        annotations:
-          summary: "{{ $labels.instance }}: tombstone GC has given up on {{ $labels.name }}; start or replace that replica."
       - alert: WcnBackupFailing
         expr: wcn_db_backup_failing == 1
         for: 1h
@@ -237,10 +233,10 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} still lacks writes that it missed. Do not stop another replica; its doctor command says why."
       - alert: WcnTombstoneGcHeldUp
-        # The value is the size, and the labels name the replica. From 15 missed rounds on, GC no longer waits.
-        expr: wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (wcn_node_repair_missed_rounds > 1 < 15)
+        # The value is the size, and the labels name the replica.
+        expr: wcn_node_gc_held_bytes + ignoring (operator, name) group_right () 0 * (wcn_node_repair_missed_rounds > 1)
         annotations:
-          summary: "{{ $labels.instance }} keeps {{ $value | humanize }}B of tombstones for {{ $labels.name }}. Start or replace that replica."
+          summary: "{{ $labels.instance }} spends {{ $value | humanize }}B of disk space on tombstones, because GC is waiting for {{ $labels.name }}. Start that machine, or run wcn network replace or wcn network remove."
       - alert: WcnStakeRunningOut
         expr: wcn_stake_sufficient_seconds < 2419200
         for: 1h
