@@ -3,7 +3,7 @@
  *
  * Three replicas and three ballots, each of either client, so one of them retries. A coordinator may
  * stop anywhere, and its messages arrive at any later time. Replica 0 may lose its disk, and is then
- * refilled from the others; answers that it gave before that have timed out. Clocks and forgetting are left to the simulator.
+ * refilled from the others; answers that it gave before that have timed out. Clocks are in expiry.pml.
  */
 #define NOBODY 0
 #define IS_QUORUM(set) (set == 3 || set >= 5)

@@ -1,90 +1,59 @@
 /*
- * Tombstone GC by evidence: a deleted value stays deleted and a written one stays, even if one replica has missed the
- * delete or the write for any length of time, and another one loses its disk.
+ * Only a tombstone deletes, and GC waits for every replica: docs/internals/consistency.md#deletes-and-tombstone-gc.
  *
- * Either three replicas hold an old value and a majority acknowledges its deletion, or a majority acknowledges the value.
- * A replica may fail to store what it fetches. There is no clock: every step can happen at any time. Unlike deletion.pml,
- * which covers replicas that give no evidence, this model puts no limit on the rebuild.
+ * Either three replicas hold an old value and a majority acknowledges its delete, or a majority acknowledges the value.
+ * The third replica may miss that for any length of time. One disk is emptied or restored from an old backup.
+ * There is no clock: every step can happen at any time.
  *
- * It assumes that one disk is lost. Each WEAK_ name takes one rule away; "check" expects a counterexample then.
+ * It assumes that a read or a rebuild sees its replicas at one instant.
+ * Each WEAK_ name takes one rule away; "check" expects a counterexample then.
  */
 #define REPLICAS 3
 #include "sets.pml"
 
 byte values;              /* Replicas that hold the value. */
 byte tombstones;          /* Replicas that hold its tombstone. */
-byte purged;              /* Replicas that may have purged it: GcState.forgottenBySeconds. */
+byte purged;              /* Replicas that have purged it. */
 byte confirmed[REPLICAS]; /* The peers that each replica knows to have had the tombstone. */
-byte fetched[REPLICAS];   /* The peers from which each replica has fetched everything. */
-byte givenUp[REPLICAS];   /* The peers that each replica no longer waits for. */
-byte lost;                /* The replica that is being rebuilt. */
+byte lost;                /* The replica that waits for its rebuild. */
 bool wasLost, isDeleted;
 
 /* RepairHistory.tombstoneSeconds */
-#ifdef WEAK_GC_BY_TIMEOUT
-#define MAY_PURGE true
-#elif defined(WEAK_GC_WAITS_FOR_A_MAJORITY)
+#ifdef WEAK_GC_GIVES_UP_A_REPLICA
 #define MAY_PURGE IS_MAJORITY(ONLY(self) | confirmed[self])
 #else
-#define MAY_PURGE ((ONLY(self) | confirmed[self] | givenUp[self]) == ALL)
+#define MAY_PURGE ((ONLY(self) | confirmed[self]) == ALL)
 #endif
 
-/* RecordRepair.needOf */
-#ifdef WEAK_REPAIR_COPIES_OLD_VALUES
-#define MAY_COPY_VALUE true
+/* Replica */
+#ifdef WEAK_A_REPLICA_ANSWERS_AFTER_A_LOSS
+#define ANSWERS(quorum) true
 #else
-#define MAY_COPY_VALUE (!HAS(purged, self))
+#define ANSWERS(quorum) ((quorum & lost) == 0)
 #endif
 
-/* RepairHistory.with */
-#ifdef WEAK_ROUNDS_NEED_NO_FETCH
-#define IN_SYNC confirmed[self]
-#else
-#define IN_SYNC (confirmed[self] & fetched[self])
-#endif
+/* MergingRead: the highest copy wins. */
+#define IS_RIGHT(quorum) (!ANSWERS(quorum) || ((values & quorum) != 0 && (tombstones & quorum) == 0) != isDeleted)
 
-/* RepairReply.Status.vouchedSeconds, and ShardCopy */
-#ifdef WEAK_REBUILD_TRUSTS_GIVEN_UP_REPLICAS
-#define VOUCHES(replica) false
-#elif defined(WEAK_REPLICAS_VOUCH_WITHOUT_A_FETCH)
-#define VOUCHES(replica) HAS(purged & ~values & ~lost, replica)
-#else
-#define VOUCHES(replica) \
-  (HAS(purged & ~values & ~lost, replica) && givenUp[replica] != 0 && IS_MAJORITY(ONLY(replica) | fetched[replica]))
-#endif
-
-inline storeTombstone() { tombstones = tombstones | ONLY(self); values = values & ~tombstones }
-inline storeValue() { values = (values | ONLY(self)) & ~tombstones }
-
-/* RepairSession, of the replica "self" with "peer". */
-inline repair() {
-  if
-  :: HAS(tombstones, peer) -> storeTombstone()
-  :: HAS(values, peer) && MAY_COPY_VALUE -> storeValue()
-  :: (!HAS(tombstones, peer) || HAS(tombstones | purged, self)) && (!HAS(values, peer) || HAS(values | tombstones, self)) ->
-     fetched[self] = fetched[self] | ONLY(peer)
-  :: (HAS(tombstones, self) && HAS(tombstones | purged, peer) && !HAS(values, peer)) ||
-     (!isDeleted && (HAS(values, peer) || !HAS(values, self))) ->
-     confirmed[self] = confirmed[self] | ONLY(peer);
-     givenUp[self] = givenUp[self] & ~ONLY(peer)
-  :: else
-  fi
+/* Merges the copies of "sources" into that of the replica "self". */
+inline fetch(sources) {
+  tombstones = tombstones | ((tombstones & (sources)) != 0 -> ONLY(self) : 0);
+  values = (values | ((values & (sources)) != 0 -> ONLY(self) : 0)) & ~tombstones
 }
 
 inline loseDisk() {
-  lost = ONLY(self); wasLost = true;
-  values = values & ~lost; tombstones = tombstones & ~lost;
-  confirmed[self] = 0; fetched[self] = 0; givenUp[self] = 0
+  lost = ONLY(self); wasLost = true; confirmed[self] = 0;
+  tombstones = tombstones & ~lost; purged = purged & ~lost;
+  if :: values = values & ~lost :: values = values | lost fi
 }
 
-/* With three replicas, a rebuild reads both others, and one holder of a value is enough. */
+/* ShardCopy. With three replicas, a complete majority is both others. */
 inline rebuild() {
-  if
-  :: tombstones != 0 -> storeTombstone()
-  :: tombstones == 0 && values != 0 && !VOUCHES(0) && !VOUCHES(1) && !VOUCHES(2) -> storeValue()
-  :: else
-  fi;
-  purged = purged | lost; lost = 0
+  fetch(ALL & ~lost);
+#ifndef WEAK_A_REBUILD_KEEPS_WHAT_NO_SOURCE_HAS
+  if :: values == lost -> values = 0; tombstones = tombstones | lost :: else fi;
+#endif
+  lost = 0
 }
 
 active proctype network() {
@@ -99,16 +68,14 @@ active proctype network() {
        select(self : 0 .. REPLICAS - 1);
        select(peer : 0 .. REPLICAS - 1);
        if
-       :: self != peer && !HAS(lost, self) && !HAS(lost, peer) -> repair()
-       :: self != peer && IS_MAJORITY(ONLY(self) | IN_SYNC) && !HAS(confirmed[self], peer) ->
-          givenUp[self] = givenUp[self] | ONLY(peer)
-       :: (HAS(tombstones, self) || !isDeleted) && MAY_PURGE -> tombstones = tombstones & ~ONLY(self); purged = purged | ONLY(self)
+       :: !HAS(lost, self) && !HAS(lost, peer) -> fetch(ONLY(peer)) /* RepairSession */
+       :: !HAS(lost, self) && HAS(tombstones | purged, peer) && !HAS(values, peer) -> confirmed[self] = confirmed[self] | ONLY(peer)
+       :: HAS(tombstones, self) && MAY_PURGE -> tombstones = tombstones & ~ONLY(self); purged = purged | ONLY(self)
        :: !wasLost -> loseDisk()
        :: HAS(lost, self) -> rebuild()
        :: else
        fi;
-       /* A read returns an old value only if a majority holds it. */
-       assert((isDeleted -> !IS_MAJORITY(values) : IS_MAJORITY(values | lost)));
+       assert(IS_RIGHT(3) && IS_RIGHT(5) && IS_RIGHT(6));
        self = 0; peer = 0
      }
   od

@@ -18,7 +18,6 @@
 /* What each update has written, by its number, which is also its version. */
 byte hashTtl[UPDATES + 1] = NEVER, covers[UPDATES + 1], clearedAt[UPDATES + 1];
 byte valueVersion[UPDATES + 1], fieldTtl[UPDATES + 1]; /* A tombstone has the value version 0. */
-bool isOwnTtl;
 byte latest, now;
 
 byte header[REPLICAS], field[REPLICAS]; /* The update whose record each replica has. */
@@ -57,24 +56,15 @@ inline begin() {
   fieldTtl[latest] = fieldTtl[latest - 1]
 }
 
-inline put(ttl, isOwn) {
+inline put(ttl) {
   valueVersion[latest] = latest;
   fieldTtl[latest] = ttl;
-  redisFieldTtl = ttl;
-  isOwnTtl = isOwn
+  redisFieldTtl = ttl
 }
 
-/* MapWrites: a field without a TTL of its own is stored for at least as long as its hash lives. */
+/* KeyWrites.setHeader: no field is rewritten. */
 inline expire(ttl) {
   hashTtl[latest] = ttl;
-  if
-  :: wasLive && !isOwnTtl ->
-    redisFieldTtl = NEVER;
-#ifndef WEAK_DEFAULT_TTLS_ARE_NOT_EXTENDED
-    fieldTtl[latest] = (fieldTtl[latest] < ttl -> NEVER : fieldTtl[latest])
-#endif
-  :: else
-  fi;
   redisHashTtl = ttl
 }
 
@@ -92,9 +82,8 @@ end:
       IS_MAJORITY(committed) && latest < UPDATES ->
       begin();
       if
-      :: put(NEVER, false)
-      :: put(now + 1, false) /* A default TTL. */
-      :: put(now + 1, true)
+      :: put(NEVER)
+      :: put(now + 1)
       :: expire(now + 1)
       :: expire(now + 2)
       :: expire(NEVER)
