@@ -44,8 +44,10 @@ class PreviousReleaseTest {
   private static final Set<String> DELIBERATE_BREAKS =
       Set.of(
           "GATEWAY_LEGACY_ERROR_CODES",
+          "GATEWAY_LINEARIZABLE_STRINGS",
           "GATEWAY_SEPARATE_TYPES",
           "wcn_db_maps_to_sweep",
+          "wcn_db_shards_from_reference",
           "wcn_db_swept_fields");
 
   /** What was a literal in that release, and is now assembled. Other tests check these names. */
