@@ -14,7 +14,7 @@ import network.wcn.domain.identity.Namespace;
  *     Expiration#isExplicit explicit}. For a set without a TTL, this is when its last member
  *     expires
  * @param clearedAt fields up to this version are deleted; {@link RecordVersion#NONE} for none.
- *     Replicas apply that when they {@linkplain MapHeaderReader read} a field
+ *     Replicas apply that when they read a field
  * @param hasHeaderTtl whether this header {@linkplain #forClients shows a client} a {@link
  *     HeaderTtl}
  * @see "docs/internals/map-ttls.md"

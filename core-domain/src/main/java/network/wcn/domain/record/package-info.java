@@ -3,8 +3,7 @@
  *
  * <p>Start at {@link network.wcn.domain.record.StoredRecord} for the merge. {@link
  * network.wcn.domain.record.Retention} and {@link network.wcn.domain.record.GcCutoff} decide when a
- * tombstone may be purged, and {@link network.wcn.domain.record.OldValues} identifies the values
- * whose tombstone may be gone.
+ * tombstone may be purged.
  */
 @NullMarked
 package network.wcn.domain.record;

@@ -8,27 +8,18 @@
  *   <li>The trusted time, which never passes the latest write, and follows a clock jump or a
  *       downtime of more than 30 minutes only after at least 13 hours ({@code
  *       GcClock.expirySeconds}). Only {@code wcn db compact --trust-clock} skips that wait.
- *   <li>For every peer, the start of the latest repair that confirmed that the peer has our old
- *       records ({@code RepairHistory.tombstoneSeconds}). A peer is another operator that shares a
- *       shard with this database.
- *   <li>During a migration, a week before the trusted time, because joiners cannot be compared yet
- *       (the same method).
+ *   <li>For every peer, the time up to which a repair has confirmed that the peer has the old
+ *       records of all replicas ({@code RepairHistory.tombstoneSeconds}). A peer is another
+ *       operator that shares a shard with this database. GC waits for that however long it takes.
  * </ol>
  *
  * <p>The header that an expired value leaves is purged by the same rule. A running server purges no
- * tombstone during a rebuild, or while nodes have checked in but not yet reported a repair history
- * ({@link network.wcn.domain.repair.DatabaseGc#tick}).
+ * tombstone during a rebuild or a migration, or while nodes have checked in but not yet reported a
+ * repair history ({@link network.wcn.domain.repair.DatabaseGc#tick}).
  *
- * <p>Condition 2 has two exceptions. In both, a replica may keep a deleted value, and the majority
- * vote on {@linkplain network.wcn.domain.record.OldValues old values} has to remove it:
- *
- * <ul>
- *   <li>A peer that has missed a week of repair rounds is <em>given up</em>. The time of the latest
- *       round, which a majority has confirmed, counts instead ({@link
- *       network.wcn.domain.repair.RepairHistory}).
- *   <li>GC does not wait for a peer without full repair. If the database's own nodes run no
- *       repairs, only condition 1 applies ({@code ReferenceGc}).
- * </ul>
+ * <p>In compatible mode, GC does not wait for a peer without full repair, because a majority
+ * outvotes it. If the database's own nodes run no repairs, only condition 1 applies ({@code
+ * ReferenceGc}).
  *
  * <p>Start at {@link network.wcn.domain.repair.DatabaseGc#tick}, which combines these conditions
  * into the {@link network.wcn.domain.record.GcCutoff} that the storage engine applies. The evidence
