@@ -251,7 +251,7 @@ public final class DatabaseServer {
         "wcn_db_dropped_shards", () -> store.missing().replica().dropped().movedAway().count());
     metrics.gauge("wcn_db_missing_shards", () -> store.missing().count());
     metrics.gauge("wcn_db_map_index_bytes", store::mapIndexBytes);
- SystemGauges.register(metrics);
+    SystemGauges.register(metrics);
     DiskGauges diskGauges = new DiskGauges(metrics);
     SystemGauges.registerDisk(diskGauges, settings.storage().directory());
     diskGauges.gauge(

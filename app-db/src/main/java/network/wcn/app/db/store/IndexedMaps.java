@@ -1,4 +1,21 @@
 package network.wcn.app.db.store;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.replication.index.RunVisitor;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.index.IndexedWalk;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.replication.index.MapIndex;
+import network.wcn.port.storage.RecordStore;
+import java.util.List;
+import network.wcn.domain.Bytes;
+import java.util.Optional;
+import network.wcn.domain.record.MapKey;
+import network.wcn.port.storage.MergeResult;
+import network.wcn.port.storage.Merge;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import network.wcn.domain.record.FieldVisitor;
 
 /** Runs the {@link MapIndex} of a database. Thread-safe. */
 final class IndexedMaps {
@@ -53,7 +70,7 @@ final class IndexedMaps {
   }
 
   List<MergeResult> apply(RecordStore store, List<Merge> batch) {
- List<RecordKey> keys = batch.stream().map(Merge::key).toList();
+    List<RecordKey> keys = batch.stream().map(Merge::key).toList();
     synchronized (this) {
       index.beginWrite(keys);
     }
@@ -75,6 +92,6 @@ final class IndexedMaps {
   }
 
   synchronized long sizeBytes() {
- return index.sizeBytes();
- }
+    return index.sizeBytes();
+  }
 }

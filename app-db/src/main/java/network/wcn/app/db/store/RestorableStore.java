@@ -77,10 +77,10 @@ public final class RestorableStore implements CopyableStore {
   }
 
   public long mapIndexBytes() {
- return files.maps.sizeBytes();
- }
+    return files.maps.sizeBytes();
+  }
 
- public LastUse lastUse() {
+  public LastUse lastUse() {
     return files.lastUse;
   }
 

@@ -29,7 +29,7 @@ final class StoreFiles {
   final ManifestFile manifest;
   final SavedReplica missing;
   final LastUse lastUse;
- final IndexedMaps maps = new IndexedMaps();
+  final IndexedMaps maps = new IndexedMaps();
   final CommitFile commits;
 
   private final StoreEngine engine;
@@ -75,7 +75,7 @@ final class StoreFiles {
   }
 
   private void resume(Opened opened) {
- maps.clear();
+    maps.clear();
     manifest.open(opened.manifest(), Math.max(opened.check().position(), current.commitPosition()));
   }
 
@@ -88,7 +88,7 @@ final class StoreFiles {
       request.withdraw();
     }
     maps.onTime(clock.unixSeconds());
- lastUse.tick();
+    lastUse.tick();
     manifest.tick();
     commits.sync();
   }

@@ -117,7 +117,9 @@ public sealed interface ReplicaStep {
     public StorageResponse answer(
         RecordReader records, BooleanSupplier isOverdue, long clockUnixMillis) {
       return reads.isComplete(request.map())
-          ? ReplicaMessages.reply(FieldScanner.scan(request, records, reads.limits(), reads.gcHorizonSeconds().getAsLong()))
+          ? ReplicaMessages.reply(
+              FieldScanner.scan(
+                  request, records, reads.limits(), reads.gcHorizonSeconds().getAsLong()))
           : StorageResponse.of(Refusal.refilling());
     }
   }

@@ -1,4 +1,15 @@
 package network.wcn.domain.replication.index;
+import network.wcn.domain.record.Expiration;
+import java.util.HashMap;
+import network.wcn.domain.Bytes;
+import java.util.Optional;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordVersion;
+import java.util.Map;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.replication.MapSummary;
+import java.util.Collections;
 
 /**
  * Sums up consecutive stored fields of a map. It depends neither on the time nor on the map's

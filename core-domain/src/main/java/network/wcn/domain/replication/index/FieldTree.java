@@ -1,4 +1,9 @@
 package network.wcn.domain.replication.index;
+import network.wcn.domain.Bytes;
+import java.util.List;
+import java.util.Optional;
+import java.util.ArrayList;
+import network.wcn.domain.record.FieldOrder;
 
 /**
  * An immutable B-tree over the names of a map's fields. It stores no fields, only a {@link
@@ -17,7 +22,8 @@ record FieldTree(
 
   static FieldTree leaf(Optional<Bytes> upTo, Optional<FieldRun> run) {
     long nameBytes = upTo.map(Bytes::size).orElse(0);
-    return new FieldTree(upTo, run, List.of(), run.map(FieldRun::sizeBytes).orElse(100 + nameBytes));
+    return new FieldTree(
+        upTo, run, List.of(), run.map(FieldRun::sizeBytes).orElse(100 + nameBytes));
   }
 
   /** Returns the parent of some neighbours. It has a run if all of them have one. */

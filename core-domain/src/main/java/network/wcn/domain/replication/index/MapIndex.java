@@ -1,4 +1,13 @@
 package network.wcn.domain.replication.index;
+import java.util.LinkedHashMap;
+import java.util.List;
+import network.wcn.domain.Bytes;
+import java.util.ArrayList;
+import network.wcn.domain.record.MapKey;
+import java.util.Map;
+import network.wcn.domain.record.RecordKey;
+import java.util.SequencedMap;
+import java.util.Collection;
 
 /**
  * Keeps a {@link FieldTree} for each large map that was read lately, so that a request costs no

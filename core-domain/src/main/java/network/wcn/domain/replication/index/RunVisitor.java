@@ -1,4 +1,10 @@
 package network.wcn.domain.replication.index;
+import network.wcn.domain.Bytes;
+import java.util.function.Predicate;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.FieldVisitor;
+import java.util.function.Supplier;
+
 import network.wcn.domain.record.DeadFields;
 
 /** A visitor that can take the summary of consecutive fields in place of the fields. */

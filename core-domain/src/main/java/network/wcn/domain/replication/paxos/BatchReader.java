@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.paxos;
+import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.NavigableSet;
 import java.util.Optional;

@@ -69,7 +69,8 @@ final class KeyViewReader {
             unixMillis,
             gcHorizonSeconds,
             this::addLeading,
-            unused -> --deadFieldsLeft >= 0, (unused, isLive) -> !isLive);
+            unused -> --deadFieldsLeft >= 0,
+            (unused, isLive) -> !isLive);
     map = walk.map();
     List<Optional<StoredRecord>> named = new ArrayList<>();
     long lastExpiredMillis = 0;

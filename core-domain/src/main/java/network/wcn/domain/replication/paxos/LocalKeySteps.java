@@ -64,8 +64,10 @@ public record LocalKeySteps(
     ReplicaMetadata.OfFields answer =
         FieldScanner.scan(
             new ReplicaRequest.ScanFields(step.selection().key(), filter.get(), Optional.empty()),
-            records, limits(), /* gcHorizonSeconds= */ 0);
- ScannedFields found = ScannedFields.none(filter.get()).and(answer);
+            records,
+            limits(),
+            /* gcHorizonSeconds= */ 0);
+    ScannedFields found = ScannedFields.none(filter.get()).and(answer);
     return found.needsRest() && answer.resumeAfter().isPresent()
         ? Optional.empty()
         : Optional.of(step.decide(state, Optional.of(found)));

@@ -1,4 +1,7 @@
 package network.wcn.domain.replication.reads;
+import network.wcn.domain.replication.index.FieldRun;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,7 +11,6 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldFilter;
-import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -29,7 +31,7 @@ public final class FieldScanner implements RunVisitor {
   private final FieldFilter filter;
   private final MapState map;
   private final int maxFields;
- private final long firstPeriod;
+  private final long firstPeriod;
   private final List<StoredField> fields = new ArrayList<>();
   private RecordVersion highest = RecordVersion.NONE;
   private Expiration latest = new Expiration(0);
@@ -39,7 +41,7 @@ public final class FieldScanner implements RunVisitor {
   private Optional<Bytes> resumeAfter = Optional.empty();
 
   private FieldScanner(FieldFilter filter, MapState map, PageLimits limits, long gcHorizonSeconds) {
- this.firstPeriod = DeadFields.firstPeriodAt(gcHorizonSeconds);
+    this.firstPeriod = DeadFields.firstPeriodAt(gcHorizonSeconds);
     this.filter = filter;
     this.map = map;
     this.maxFields = Math.min(limits.maxEntries(), KeySelection.MAX_MAP_FIELDS);
@@ -48,9 +50,13 @@ public final class FieldScanner implements RunVisitor {
 
   /** Scans until the map ends, enough fields are found, or the limit of rows has been read. */
   public static ReplicaMetadata.OfFields scan(
-      ReplicaRequest.ScanFields request, RecordReader records, PageLimits limits, long gcHorizonSeconds) {
+      ReplicaRequest.ScanFields request,
+      RecordReader records,
+      PageLimits limits,
+      long gcHorizonSeconds) {
     FieldScanner scanner =
-        new FieldScanner(request.filter(), MapState.read(records, request.map()), limits, gcHorizonSeconds);
+        new FieldScanner(
+            request.filter(), MapState.read(records, request.map()), limits, gcHorizonSeconds);
     records.visitMap(request.map(), request.after(), scanner);
     return new ReplicaMetadata.OfFields(
         scanner.highest,
@@ -97,7 +103,8 @@ public final class FieldScanner implements RunVisitor {
     RecordVersion clearedAt = map.header().clearedAt();
     boolean hasNoValue = run.areValuesUpTo(clearedAt);
     boolean neverEnds = run.areValuesAfter(clearedAt) && run.firstEndMillis() == Long.MAX_VALUE;
-    boolean followsMap = neverEnds && map.ttl().filter(ttl -> run.areValuesUpTo(ttl.covers())).isPresent();
+    boolean followsMap =
+        neverEnds && map.ttl().filter(ttl -> run.areValuesUpTo(ttl.covers())).isPresent();
     boolean hasOwnEnd = neverEnds && !hasNoValue && map.ttl().isEmpty();
     boolean skips =
         switch (filter) {

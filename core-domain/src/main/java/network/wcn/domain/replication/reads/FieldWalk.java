@@ -1,4 +1,7 @@
 package network.wcn.domain.replication.reads;
+import network.wcn.domain.replication.index.FieldRun;
+import java.util.function.BiPredicate;
+import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -27,7 +30,7 @@ public final class FieldWalk implements RunVisitor {
   private final FieldVisitor ofLive;
   private final Predicate<StoredField> ofDead;
   private final BiPredicate<FieldRun, Boolean> ofRun;
- private final Map<Long, Long> deadSums = new HashMap<>(0);
+  private final Map<Long, Long> deadSums = new HashMap<>(0);
   private long lastExpiredMillis;
   private RecordVersion highest = RecordVersion.NONE;
   private boolean isStopped;
@@ -37,15 +40,17 @@ public final class FieldWalk implements RunVisitor {
    *
    * @param header the replica's copy of the map's header
    * @param ofDead gets the dead fields that another replica may lack
- * @param ofRun gets a run and whether its values are live, and returns whether it does without the fields
+   * @param ofRun gets a run and whether its values are live, and returns whether it does without
+   *     the fields
    */
   public FieldWalk(
       Optional<StoredRecord> header,
       long unixMillis,
       long gcHorizonSeconds,
       FieldVisitor ofLive,
-      Predicate<StoredField> ofDead, BiPredicate<FieldRun, Boolean> ofRun) {
- this.ofRun = ofRun;
+      Predicate<StoredField> ofDead,
+      BiPredicate<FieldRun, Boolean> ofRun) {
+    this.ofRun = ofRun;
     MapState stored = MapState.of(header);
     this.header = header;
     this.map = stored.at(unixMillis);

@@ -1,6 +1,6 @@
 package network.wcn.domain.replication.reads;
+import network.wcn.domain.replication.index.FieldRun;
 
-import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,9 @@ final class PageBuilder {
     this.wanted = wanted;
     this.maxCount = maxCount;
     this.limits = limits;
-    this.walk = new FieldWalk(header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead, this::addRun);
+    this.walk =
+        new FieldWalk(
+            header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead, this::addRun);
   }
 
   FieldWalk walk() {
@@ -84,7 +86,9 @@ final class PageBuilder {
     if (!isLive) {
       return true;
     }
-    if (!wanted.isCount() || wanted.detail() != Detail.DIGEST || count + run.valueCount() > maxCount) {
+    if (!wanted.isCount()
+        || wanted.detail() != Detail.DIGEST
+        || count + run.valueCount() > maxCount) {
       return false;
     }
     count += run.valueCount();

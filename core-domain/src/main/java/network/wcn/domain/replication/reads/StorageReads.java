@@ -1,4 +1,5 @@
 package network.wcn.domain.replication.reads;
+import network.wcn.domain.record.FieldVisitor;
 
 import java.util.Optional;
 import java.util.OptionalLong;

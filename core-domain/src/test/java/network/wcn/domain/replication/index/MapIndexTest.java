@@ -1,6 +1,42 @@
 package network.wcn.domain.replication.index;
+import network.wcn.domain.replication.reads.PageLimits;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.keyspace.MissingShards;
+import org.junit.jupiter.params.provider.ValueSource;
+import network.wcn.domain.replication.reads.StorageReads;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.operation.Answer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.api.Test;
+import java.util.Optional;
+import network.wcn.domain.replication.reads.FieldScanner;
+import network.wcn.domain.replication.ReplicaRequest;
+import java.util.NavigableMap;
+import network.wcn.domain.record.MapState;
+import network.wcn.domain.record.Expiration;
+import java.util.stream.IntStream;
+import java.util.List;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.identity.Namespace;
+import java.util.SplittableRandom;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.FieldOrder;
+import java.util.TreeMap;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.RequestTrailer;
+import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.ReplicaMetadata;
+import java.util.OptionalLong;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.FieldFilter;
+import java.util.function.Function;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import network.wcn.domain.replication.RequestTrailer.Detail;
 
 /** Compares the answers with and without the index, and counts the rows that are read. */
@@ -66,10 +102,14 @@ class MapIndexTest {
     write(field, StoredRecord::tombstone);
   }
 
-  private StorageResponse answer(boolean isIndexed, Operation.MapRead read, boolean isCount, long now) {
+  private StorageResponse answer(
+      boolean isIndexed, Operation.MapRead read, boolean isCount, long now) {
     var wanted =
         new RequestTrailer.Page(
-            isCount ? Detail.DIGEST : Detail.FULL, isCount, /* listsDead= */ false, OptionalLong.empty());
+            isCount ? Detail.DIGEST : Detail.FULL,
+            isCount,
+            /* listsDead= */ false,
+            OptionalLong.empty());
     return new StorageReads(
             new Store(isIndexed),
             new PageLimits(100, 1 << 20, fields.size() > 1_000 ? 200_000 : 7),
@@ -171,7 +211,10 @@ class MapIndexTest {
           header =
               Optional.of(
                   new MapState(
-                          new MapHeader(false, Expiration.NEVER, new RecordVersion(versionMicros - random.nextInt(20))),
+                          new MapHeader(
+                              false,
+                              Expiration.NEVER,
+                              new RecordVersion(versionMicros - random.nextInt(20))),
                           Optional.empty(),
                           MapState.Purge.PENDING)
                       .toRecord(new RecordVersion(versionMicros)));
@@ -188,7 +231,9 @@ class MapIndexTest {
         Optional.of(Bytes.utf8("f" + random.nextInt(60))).filter(_ -> random.nextBoolean());
     Operation.MapRead page = new Operation.HScan(MAP, random.nextInt(1, 9), cursor);
     boolean isCount = random.nextBoolean();
-    assertThat(answer(true, page, isCount, now)).as(where).isEqualTo(answer(false, page, isCount, now));
+    assertThat(answer(true, page, isCount, now))
+        .as(where)
+        .isEqualTo(answer(false, page, isCount, now));
 
     FieldFilter filter =
         List.of(

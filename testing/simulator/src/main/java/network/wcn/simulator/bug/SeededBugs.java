@@ -275,7 +275,8 @@ public final class SeededBugs {
                   "-1")
               .in(FEW_RECORDS),
           bug(
-                  "ofTwoValuesOfOneVersionTheFirstStays", 11,
+                  "ofTwoValuesOfOneVersionTheFirstStays",
+                  11,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0",
                   "true")
@@ -288,7 +289,8 @@ public final class SeededBugs {
                   "header -> !header.isDelete()")
               .in(FEW_RECORDS),
           bug(
-                  "aTtlChangeTravelsWithoutItsValue", 16,
+                  "aTtlChangeTravelsWithoutItsValue",
+                  16,
                   "WriteCoordination",
                   "calls.ask(call.replica(), /* round= */ 1, whole.get());",
                   "calls.answer(DONE);")

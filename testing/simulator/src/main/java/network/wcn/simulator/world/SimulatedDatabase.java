@@ -321,7 +321,7 @@ public final class SimulatedDatabase {
   }
 
   private long unixMillis() {
- store.maps.onTime(clock.unixSeconds());
+    store.maps.onTime(clock.unixSeconds());
     return clock.unixMicros() / 1_000;
   }
 
@@ -559,7 +559,7 @@ public final class SimulatedDatabase {
     GcCutoff cutoff = gc.tick();
     long now = clock.unixSeconds();
     store.maps.onTime(now);
- store.compact((_, record) ->
+    store.compact((_, record) ->
         runsReference ? ReferenceDatabase.compacted(record, now) : compacted(record, cutoff));
   }
 

@@ -1,4 +1,7 @@
 package network.wcn.simulator.world;
+import network.wcn.domain.replication.index.IndexedWalk;
+import network.wcn.domain.replication.index.MapIndex;
+import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -164,7 +167,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   void crash() {
- maps.clear();
+    maps.clear();
     unsynced.clear();
     highestVersions = new HighestVersions();
     writesSinceStart = 0;
@@ -191,7 +194,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   void delete(Predicate<RecordKey> filter) {
     unsynced.clear();
     compact((key, record) -> filter.test(key) ? Optional.empty() : Optional.of(record));
- maps.clear();
+    maps.clear();
   }
 
   @Override
