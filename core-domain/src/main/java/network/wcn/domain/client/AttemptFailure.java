@@ -8,6 +8,9 @@ public sealed interface AttemptFailure {
   record Refused(Refusal refusal) implements AttemptFailure {
     @Override
     public String toString() {
+      if (refusal.isInvalid()) {
+        return "refused: " + refusal.message().orElseThrow();
+      }
       return "refused: " + refusal.code() + refusal.message().map(m -> " (" + m + ")").orElse("");
     }
   }

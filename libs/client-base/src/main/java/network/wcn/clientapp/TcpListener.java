@@ -1,4 +1,7 @@
 package network.wcn.clientapp;
+import jdk.net.ExtendedSocketOptions;
+import java.net.SocketOption;
+import io.netty.channel.socket.nio.NioChannelOption;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -26,6 +29,14 @@ import org.slf4j.LoggerFactory;
 public final class TcpListener implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(TcpListener.class);
   private static final int BACKLOG = 1024;
+
+  /** As in Valkey: probe an idle peer after five minutes, and give up five minutes later. */
+  private static final Map<SocketOption<Integer>, Integer> KEEPALIVE =
+      Map.of(
+          ExtendedSocketOptions.TCP_KEEPIDLE, 300,
+          ExtendedSocketOptions.TCP_KEEPINTERVAL, 100,
+          ExtendedSocketOptions.TCP_KEEPCOUNT, 3);
+
   static final String EXPIRY_METRIC = "wcn_app_certificate_expiry_timestamp_seconds";
 
   private final Protocol protocol;
@@ -102,6 +113,7 @@ public final class TcpListener implements AutoCloseable {
 
   private void accept(SocketChannel connection) {
     connection.config().setKeepAlive(true);
+    KEEPALIVE.forEach((option, value) -> connection.config().setOption(NioChannelOption.of(option), value));
     InetAddress sender = connection.remoteAddress().getAddress();
     if (!counts.enter(sender, protocol.isProxy(sender))) {
       refused.increment();

@@ -145,9 +145,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
       // If the free space is inside the engine's own files, the engine can write although a
       // test file cannot be created.
       boolean hasRoomOnlyInEngineFiles = !isFull && usable < MIN_FREE_BYTES_TO_RESUME;
-      faults.finishTest(
-          (hasRoomOnlyInEngineFiles || isDiskWritable())
-              && (probeSucceeds(store) || reopenAndProbe(store)));
+      faults.finishTest((hasRoomOnlyInEngineFiles || isDiskWritable()) && (probeSucceeds(store) || reopenAndProbe(store)));
     }
   }
 
@@ -179,11 +177,17 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   private boolean isDiskWritable() {
     try {
       disk.tryWriting();
-      return true;
+ readiness.set(Unready.OUT_OF_INODES, false);
+ return true;
     } catch (NoSuchFileException _) {
       return true; // Reopening the store recreates its directory.
     } catch (IOException e) {
       log.atDebug().setCause(e).log("The disk is still failing");
+      // The system reports a lack of inodes as a lack of space.
+      readiness.set(
+          Unready.OUT_OF_INODES,
+          StoreDirectory.ofSystem(String.valueOf(e.getMessage())) == StoreException.Kind.DISK_FULL
+              && disk.usableBytes() >= MIN_FREE_BYTES_TO_RESUME);
       return false;
     }
   }
@@ -247,6 +251,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   @Override
   public void replaced() {
     faults.clearAll();
+ readiness.set(Unready.OUT_OF_INODES, false);
   }
 
   @Override

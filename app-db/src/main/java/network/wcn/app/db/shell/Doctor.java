@@ -82,11 +82,12 @@ public final class Doctor {
         .ifPresent(page -> {
           List<String> reasons = page.get("reasons").valueStream().map(JsonNode::asText).toList();
           boolean isFull = reasons.contains(Unready.DISK_FULL.text());
+          boolean lacksInodes = reasons.contains(Unready.OUT_OF_INODES.text());
           checkup.require(
               "room for writes",
               !isFull,
-              isFull ? "the disk is full" : "available",
-              Unready.DISK_FULL.advice());
+              isFull ? "the disk is " + (lacksInodes ? "out of inodes" : "full") : "available",
+              (lacksInodes ? Unready.OUT_OF_INODES : Unready.DISK_FULL).advice());
           boolean isCorrupt = reasons.contains(Unready.CORRUPT.text());
           checkup.require(
               "stored data",

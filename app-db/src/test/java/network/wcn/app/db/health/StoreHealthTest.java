@@ -46,6 +46,7 @@ class StoreHealthTest {
     private long usable = RESERVE;
     private boolean writes = true;
     private boolean isAway;
+ private boolean hasInodes = true;
 
     @Override
     public long usableBytes() {
@@ -57,7 +58,10 @@ class StoreHealthTest {
       if (isAway) {
         throw new NoSuchFileException("rocksdb/TRIAL");
       }
-      if (!writes) {
+      if (!hasInodes) {
+ throw new IOException("TRIAL: No space left on device");
+ }
+ if (!writes) {
         throw new IOException("the disk fails, as it was told to");
       }
     }
@@ -354,5 +358,18 @@ class StoreHealthTest {
 
     assertEquals(List.of(), readiness.reasons());
     assertTrue(metrics.text().contains("wcn_db_store_reclaims 1\n"));
+  }
+
+  @Test
+  void aDiskWithFreeSpaceThatTakesNoFileIsOutOfInodes() {
+    disk.hasInodes = false;
+    fail(StoreException.Kind.DISK_FULL);
+
+    secondsPass(1);
+    assertEquals(List.of(Unready.DISK_FULL, Unready.OUT_OF_INODES), readiness.reasons());
+
+    disk.hasInodes = true;
+    secondsPass(6);
+    assertEquals(List.of(), readiness.reasons());
   }
 }

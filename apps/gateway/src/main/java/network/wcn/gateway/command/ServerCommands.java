@@ -1,4 +1,5 @@
 package network.wcn.gateway.command;
+import java.util.IdentityHashMap;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,7 @@ final class ServerCommands {
             List.of(
                 "redis_version:" + REDIS_VERSION,
                 "redis_mode:standalone",
+ "arch_bits:64",
                 "server_name:" + SERVER_NAME,
                 "wcn_version:" + BuildVersion.current().text())),
         Map.entry(
@@ -132,14 +134,22 @@ final class ServerCommands {
           new Reply.Array(
               arguments.count() <= 2
                   ? all.stream().map(ServerCommands::describe).toList()
-                  : options(arguments, 2).stream().map(ServerCommands::describe).toList());
+                  : describeAll(options(arguments, 2)));
       default -> SessionCommands.otherSubcommand(arguments, "COUNT", "INFO", "LIST");
     };
   }
 
-  private static Reply describe(String name) {
-    return Commands.find(name).map(ServerCommands::describe).orElse(Reply.Nil.INSTANCE);
+  /** A request may repeat a name, so each entry is built once. */
+  private static List<Reply> describeAll(List<String> names) {
+    Map<Command, Reply> entries = new IdentityHashMap<>();
+    return names.stream()
+        .map(name ->
+            Commands.find(name)
+                .map(command -> entries.computeIfAbsent(command, ServerCommands::describe))
+                .orElse(Reply.Nil.INSTANCE))
+        .toList();
   }
+
 
   private static Reply describe(Command command) {
     return switch (command) {

@@ -64,6 +64,11 @@ final class BufferBudget {
       return totalBytes.get() > maxBytes && isLarge();
     }
 
+    boolean isOverHalfBudget() {
+      return totalBytes.get() > maxBytes / 2 && isLarge();
+    }
+
+
     /**
      * Returns whether twice the budget is exceeded, so that even a write's reply, which cannot be
      * deferred, is refused.

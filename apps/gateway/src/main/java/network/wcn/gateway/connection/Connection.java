@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * commands may run in parallel. Replies are sent in request order. A read with no memory for its
  * reply is <i>deferred</i>, and runs again when it is the oldest call.
  *
- * <p>As in Redis, requests that have been read run even if the client has disconnected. The
- * exception is after an outage, when they could overwrite what the client has written since.
+ * <p>As in Redis, writes that have been read run even if the client has disconnected. The exception
+ * is after an outage, when they could overwrite what the client has written since. Reads are dropped.
  * Everything except {@link Call#run} runs on the connection's event loop.
  */
 final class Connection extends SimpleChannelInboundHandler<Request> {
@@ -48,6 +48,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
   private static final Reply NOT_RUN =
       new Reply.Failure("TRYAGAIN not run: the network did not answer an earlier command");
+
 
   private final Channel channel;
   private final Executor loop;
@@ -283,28 +284,29 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       if (((isEnding || isSerial()) && hasSeenOutage)
           || (turn != null && turn.followsUnanswered())) {
         channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
+      } else if (!work.writes() && !replySender.isEmpty() && memory.isOverHalfBudget()) {
+        // Clients that are behind with reading leave half of the budget to the others.
+        channel.eventLoop().execute(() -> defer(work));
+      } else {
+        launch(work, /* hasOverdraft= */ false);
+      }
+    }
+
+    private void launch(Action.Work work, boolean hasOverdraft) {
+      if (!channel.isActive() && !work.blocksReads()) {
+        channel.eventLoop().execute(() -> finish(encode(NOT_RUN), /* isUnanswered= */ false));
       } else {
         workers.start(
-            work,
-            requestBytes,
-            memory,
-            loop,
-            remaining -> run(work, remaining, /* hasOverdraft= */ false));
+            work, requestBytes, memory, loop, remaining -> run(work, remaining, hasOverdraft));
       }
     }
 
     void resumeIfDeferred() {
       Action.Work work = deferred;
-      if (work != null && replySender.tryAcquireOverdraft()) {
+      if (work != null && (!channel.isActive() || replySender.tryAcquireOverdraft())) {
         deferred = null;
         deferredCount--;
-
-        workers.start(
-            work,
-            requestBytes,
-            memory,
-            loop,
-            remaining -> run(work, remaining, /* hasOverdraft= */ true));
+        launch(work, /* hasOverdraft= */ true);
       }
     }
 
@@ -314,6 +316,10 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
           new MeteredRun(remaining, memory, limits.maxMessageBytes(), hasOverdraft).reply();
       boolean isUnanswered = result.filter(Action.Work::isUnanswered).isPresent();
       Optional<byte[]> encoded = result.map(this::encode);
+      if (hasOverdraft && encoded.isPresent() && !memory.isOverBudget()) {
+        // Otherwise each client that does not read would hold up the others in turn.
+        memory.releaseOverdraft();
+      }
       if (encoded.isPresent() && !isUnanswered) {
         workers.recordSize(work.keys(), requestBytes + encoded.get().length);
       }
@@ -334,11 +340,13 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
     }
 
     byte[] encode(Reply result) {
+      long sizeBytes = ReplyEncoder.sizeOf(result, version);
+      if (sizeBytes > limits.maxMessageBytes() ) {
+        return encode(MeteredRun.tooLarge(limits.maxMessageBytes()));
+      }
       metrics.record(command, result, System.nanoTime() - beganNanos);
-      byte[] encoded = ReplyEncoder.encode(result, version);
-
-      memory.reserve(encoded.length + ReplySender.REPLY_OVERHEAD_BYTES);
-      return encoded;
+      memory.reserve(sizeBytes + ReplySender.REPLY_OVERHEAD_BYTES);
+      return ReplyEncoder.encode(result, version, (int) sizeBytes);
     }
 
     private void finish(byte[] encoded, boolean isUnanswered) {

@@ -35,9 +35,7 @@ final class MeteredRun {
       return Optional.of(work.run(this::reserve));
     } catch (NoRoomException _) {
       if (readBytes.get() > maxBytes) {
-        return failure(
-            "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN"
-                .formatted(maxBytes));
+        return Optional.of(tooLarge(maxBytes));
       }
       return work.writes()
           ? failure(
@@ -51,6 +49,11 @@ final class MeteredRun {
     } finally {
       memory.release(readBytes.get());
     }
+  }
+
+  static Reply tooLarge(long maxBytes) {
+    return new Reply.Failure(
+        "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN".formatted(maxBytes));
   }
 
   private static Optional<Reply> failure(String text) {

@@ -87,8 +87,8 @@ final class ReplySender {
     }
     boolean awaitsClient = !isEmpty() || (isIdle && memory.hasOverdraft());
     boolean isUnderMemoryPressure = hasDeferred || memory.hasOverdraft() || memory.isOverBudget();
-    stalledMillis = awaitsClient && isUnderMemoryPressure ? stalledMillis + CHECK_MILLIS : 0;
-    if (stalledMillis >= MAX_STALL_MILLIS) {
+    stalledMillis = awaitsClient ? stalledMillis + CHECK_MILLIS : 0;
+    if (stalledMillis >= MAX_STALL_MILLIS && isUnderMemoryPressure) {
       memory.close();
       evict.run();
     }

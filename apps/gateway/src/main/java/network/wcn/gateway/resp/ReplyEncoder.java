@@ -1,4 +1,5 @@
 package network.wcn.gateway.resp;
+import org.jspecify.annotations.Nullable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -11,21 +12,32 @@ import network.wcn.domain.Bytes;
 public final class ReplyEncoder {
   private static final byte[] LINE_END = {'\r', '\n'};
 
-  /** Joined at the end, so that a large value is copied only once. */
-  private final List<byte[]> parts = new ArrayList<>();
+  /** Null while the encoder only measures. */
+  private final @Nullable ByteBuffer out;
 
   private final boolean isResp3;
-  private int sizeBytes;
+  private long sizeBytes;
 
-  private ReplyEncoder(Version version) {
+  private ReplyEncoder(Version version, @Nullable ByteBuffer out) {
     this.isResp3 = version == Version.RESP3;
+    this.out = out;
+  }
+
+  /** Returns the size of the encoded reply, without taking that memory. */
+  public static long sizeOf(Reply reply, Version version) {
+    ReplyEncoder encoder = new ReplyEncoder(version, null);
+    encoder.write(reply);
+    return encoder.sizeBytes;
   }
 
   public static byte[] encode(Reply reply, Version version) {
-    ReplyEncoder encoder = new ReplyEncoder(version);
-    encoder.write(reply);
-    ByteBuffer whole = ByteBuffer.allocate(encoder.sizeBytes);
-    encoder.parts.forEach(whole::put);
+    return encode(reply, version, Math.toIntExact(sizeOf(reply, version)));
+  }
+
+  /** Encodes a reply whose {@link #sizeOf size} is known. */
+  public static byte[] encode(Reply reply, Version version, int sizeBytes) {
+    ByteBuffer whole = ByteBuffer.allocate(sizeBytes);
+    new ReplyEncoder(version, whole).write(reply);
     return whole.array();
   }
 
@@ -78,7 +90,9 @@ public final class ReplyEncoder {
   }
 
   private void add(byte[] part) {
-    parts.add(part);
+    if (out != null) {
+ out.put(part);
+ }
     sizeBytes += part.length;
   }
 

@@ -64,6 +64,9 @@ final class KeyCoordination extends Proposer {
   /** The ballot of a log without writes that an earlier round of promises has shown. */
   private RecordVersion seenBallot = RecordVersion.NONE;
 
+  /** The time of a log that an earlier round of promises has shown to be ahead of its clocks. */
+  private long seenTimeMillis;
+
   /** Whether the step has needed a scan, or pages of a map with many deleted fields. */
   private boolean isSlow;
 
@@ -164,7 +167,14 @@ final class KeyCoordination extends Proposer {
     awaitSteps();
     ReplicaClocks clocks = votes.clocks();
     Promise latest = votes.latest().getValue();
-    KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), latest.status().decidedAtMillis());
+    long decidedAtMillis = latest.status().decidedAtMillis();
+    if (KeyTime.isSetBack(clocks.reached(), decidedAtMillis) && decidedAtMillis != seenTimeMillis) {
+      // A right clock may have been read before that step, and a slow one after it.
+      seenTimeMillis = decidedAtMillis;
+      repeatPrepare();
+      return;
+    }
+    KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), decidedAtMillis);
     Optional<KeyLog> latestLog = logIn(latest, time.nowMillis());
     if (latestLog.isEmpty() || !time.isKnown()) {
       refuse(

@@ -25,11 +25,13 @@ public record KeyTime(long nowMillis, long reachedMillis) {
    * once the clocks have been set back, because nothing would expire until they reach it again.
    */
   public static KeyTime of(long passedMillis, long reachedMillis, long decidedAtMillis) {
-    long now =
-        decidedAtMillis <= reachedMillis + SKEW_MILLIS
-            ? Math.max(passedMillis, decidedAtMillis)
-            : passedMillis;
+    long now = isSetBack(reachedMillis, decidedAtMillis) ? passedMillis : Math.max(passedMillis, decidedAtMillis);
     return new KeyTime(now, Math.max(now, reachedMillis));
+  }
+
+  /** Returns whether clocks that were read after a step show an earlier time than it had. */
+  public static boolean isSetBack(long reachedMillis, long decidedAtMillis) {
+    return decidedAtMillis > reachedMillis + SKEW_MILLIS;
   }
 
   public boolean isKnown() {

@@ -1,4 +1,6 @@
 package network.wcn.app.base.http;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -87,7 +89,7 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
       return;
     }
     if (part.decoderResult().isFailure()) {
-      exceptionCaught(context, part.decoderResult().cause());
+      onUndecodable(context, part.decoderResult().cause());
       return;
     }
     if (part instanceof io.netty.handler.codec.http.HttpRequest head) {
@@ -103,14 +105,23 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
       body.writeBytes(ByteBufUtil.getBytes(bytes, bytes.readerIndex(), kept));
     }
     if (part instanceof LastHttpContent) {
-      answer(context);
+      answer(context, handle());
     }
   }
 
-  private void answer(ChannelHandlerContext context) {
+  private void onUndecodable(ChannelHandlerContext context, Throwable cause) {
+    switch (cause) {
+      case TooLongHttpHeaderException _ ->
+          answer(context, CompletableFuture.completedFuture(HttpReply.text(431, "the headers are too large\n")));
+      case TooLongHttpLineException _ ->
+          answer(context, CompletableFuture.completedFuture(HttpReply.text(414, "the URL is too long\n")));
+      default -> exceptionCaught(context, cause);
+    }
+  }
+
+  private void answer(ChannelHandlerContext context, CompletableFuture<HttpReply> pendingReply) {
     timeout.cancel(false);
     context.channel().config().setAutoRead(false);
-    CompletableFuture<HttpReply> pendingReply = handle();
     reply = pendingReply;
     var _ = pendingReply.thenAcceptAsync(ready -> write(context, ready), context.executor());
   }

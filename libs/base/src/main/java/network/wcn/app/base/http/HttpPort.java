@@ -75,8 +75,8 @@ public final class HttpPort implements AutoCloseable {
     if (route == null) {
       return HttpReply.text(404, "");
     }
-    if (!method.equals("GET")) {
-      return HttpReply.text(405, "").withHeader("Allow", "GET");
+    if (!method.equals("GET") && !method.equals("HEAD")) {
+      return HttpReply.text(405, "").withHeader("Allow", "GET, HEAD");
     }
     if (localPaths.contains(path) && !sender.isLoopbackAddress()) {
       return HttpReply.text(403, "only for requests from this machine\n");

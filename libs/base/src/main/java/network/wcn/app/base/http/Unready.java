@@ -22,6 +22,9 @@ public enum Unready {
   VIEW_STALE("run wcn node doctor: no RPC provider or voter is reachable"),
   NO_QUORUM("run wcn voter doctor: this voter cannot reach a majority"),
   DISK_FULL("delete records or add disk space: see docs/operate/disk.md"),
+  OUT_OF_INODES(
+      "the disk has free space but takes no new file: check its inodes with df -i, and its quota."
+          + " Delete other files; deleting records does not help"),
   DISK_READ_ONLY("check the disk: dmesg shows why it is read-only"),
   DISK_FAILING("check the disk: dmesg and smartctl say what fails"),
   DISK_STALLED("check the disk and its connection: dmesg shows why I/O is hanging"),

@@ -90,4 +90,12 @@ class HttpServerTest {
       assertEquals(address.getPort(), again.port());
     }
   }
+
+  @Test
+  void oversizedHeadersAndUrlsGetAStatus() throws IOException {
+    String large = "x".repeat(17_000);
+
+    assertTrue(ask("GET / HTTP/1.1\r\nA: " + large + "\r\n\r\n").startsWith("HTTP/1.1 431"));
+    assertTrue(ask("GET /" + large + " HTTP/1.1\r\n\r\n").startsWith("HTTP/1.1 414"));
+  }
 }
