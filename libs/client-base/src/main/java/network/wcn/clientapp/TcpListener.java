@@ -1,21 +1,22 @@
 package network.wcn.clientapp;
-import jdk.net.ExtendedSocketOptions;
-import java.net.SocketOption;
-import io.netty.channel.socket.nio.NioChannelOption;
+import java.util.Map;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.group.ChannelGroup;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.SocketOption;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
 import network.wcn.app.base.http.OpenFiles;
 import network.wcn.app.base.http.TcpPort;
 import network.wcn.app.base.lifecycle.StartException;
@@ -113,7 +114,8 @@ public final class TcpListener implements AutoCloseable {
 
   private void accept(SocketChannel connection) {
     connection.config().setKeepAlive(true);
-    KEEPALIVE.forEach((option, value) -> connection.config().setOption(NioChannelOption.of(option), value));
+    KEEPALIVE.forEach(
+        (option, value) -> connection.config().setOption(NioChannelOption.of(option), value));
     InetAddress sender = connection.remoteAddress().getAddress();
     if (!counts.enter(sender, protocol.isProxy(sender))) {
       refused.increment();

@@ -19,6 +19,7 @@ import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
@@ -145,7 +146,9 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
       // If the free space is inside the engine's own files, the engine can write although a
       // test file cannot be created.
       boolean hasRoomOnlyInEngineFiles = !isFull && usable < MIN_FREE_BYTES_TO_RESUME;
-      faults.finishTest((hasRoomOnlyInEngineFiles || isDiskWritable()) && (probeSucceeds(store) || reopenAndProbe(store)));
+      faults.finishTest(
+          (hasRoomOnlyInEngineFiles || isDiskWritable())
+              && (probeSucceeds(store) || reopenAndProbe(store)));
     }
   }
 
@@ -177,8 +180,8 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   private boolean isDiskWritable() {
     try {
       disk.tryWriting();
- readiness.set(Unready.OUT_OF_INODES, false);
- return true;
+      readiness.set(Unready.OUT_OF_INODES, false);
+      return true;
     } catch (NoSuchFileException _) {
       return true; // Reopening the store recreates its directory.
     } catch (IOException e) {
@@ -187,8 +190,16 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
       readiness.set(
           Unready.OUT_OF_INODES,
           StoreDirectory.ofSystem(String.valueOf(e.getMessage())) == StoreException.Kind.DISK_FULL
-              && disk.usableBytes() >= MIN_FREE_BYTES_TO_RESUME);
+              && hasFreeSpace());
       return false;
+    }
+  }
+
+  private boolean hasFreeSpace() {
+    try {
+      return disk.usableBytes() >= MIN_FREE_BYTES_TO_RESUME;
+    } catch (IOException _) {
+      return false; // The next measurement reports that.
     }
   }
 
@@ -251,7 +262,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   @Override
   public void replaced() {
     faults.clearAll();
- readiness.set(Unready.OUT_OF_INODES, false);
+    readiness.set(Unready.OUT_OF_INODES, false);
   }
 
   @Override

@@ -1,21 +1,22 @@
 package network.wcn.app.db.store;
-import network.wcn.domain.record.RecordKey;
-import network.wcn.domain.replication.index.RunVisitor;
-import network.wcn.domain.record.RecordVersion;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import java.util.List;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.index.IndexedWalk;
-import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.replication.index.MapIndex;
-import network.wcn.port.storage.RecordStore;
-import java.util.List;
-import network.wcn.domain.Bytes;
-import java.util.Optional;
-import network.wcn.domain.record.MapKey;
-import network.wcn.port.storage.MergeResult;
+import network.wcn.domain.replication.index.RunVisitor;
 import network.wcn.port.storage.Merge;
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import network.wcn.domain.record.FieldVisitor;
+import network.wcn.port.storage.MergeResult;
+import network.wcn.port.storage.RecordStore;
 
 /** Runs the {@link MapIndex} of a database. Thread-safe. */
 final class IndexedMaps {

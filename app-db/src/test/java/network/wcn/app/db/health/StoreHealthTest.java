@@ -46,7 +46,7 @@ class StoreHealthTest {
     private long usable = RESERVE;
     private boolean writes = true;
     private boolean isAway;
- private boolean hasInodes = true;
+    private boolean hasInodes = true;
 
     @Override
     public long usableBytes() {
@@ -59,9 +59,9 @@ class StoreHealthTest {
         throw new NoSuchFileException("rocksdb/TRIAL");
       }
       if (!hasInodes) {
- throw new IOException("TRIAL: No space left on device");
- }
- if (!writes) {
+        throw new IOException("TRIAL: No space left on device");
+      }
+      if (!writes) {
         throw new IOException("the disk fails, as it was told to");
       }
     }

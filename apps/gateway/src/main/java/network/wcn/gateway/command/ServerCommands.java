@@ -1,7 +1,7 @@
 package network.wcn.gateway.command;
-import java.util.IdentityHashMap;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,7 +78,7 @@ final class ServerCommands {
             List.of(
                 "redis_version:" + REDIS_VERSION,
                 "redis_mode:standalone",
- "arch_bits:64",
+                "arch_bits:64",
                 "server_name:" + SERVER_NAME,
                 "wcn_version:" + BuildVersion.current().text())),
         Map.entry(
@@ -149,7 +149,6 @@ final class ServerCommands {
                 .orElse(Reply.Nil.INSTANCE))
         .toList();
   }
-
 
   private static Reply describe(Command command) {
     return switch (command) {

@@ -68,7 +68,6 @@ final class BufferBudget {
       return totalBytes.get() > maxBytes / 2 && isLarge();
     }
 
-
     /**
      * Returns whether twice the budget is exceeded, so that even a write's reply, which cannot be
      * deferred, is refused.

@@ -36,8 +36,8 @@ import org.slf4j.LoggerFactory;
  * reply is <i>deferred</i>, and runs again when it is the oldest call.
  *
  * <p>As in Redis, writes that have been read run even if the client has disconnected. The exception
- * is after an outage, when they could overwrite what the client has written since. Reads are dropped.
- * Everything except {@link Call#run} runs on the connection's event loop.
+ * is after an outage, when they could overwrite what the client has written since. Reads are
+ * dropped. Everything except {@link Call#run} runs on the connection's event loop.
  */
 final class Connection extends SimpleChannelInboundHandler<Request> {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
@@ -48,7 +48,6 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
   private static final Reply NOT_RUN =
       new Reply.Failure("TRYAGAIN not run: the network did not answer an earlier command");
-
 
   private final Channel channel;
   private final Executor loop;
@@ -341,7 +340,7 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
 
     byte[] encode(Reply result) {
       long sizeBytes = ReplyEncoder.sizeOf(result, version);
-      if (sizeBytes > limits.maxMessageBytes() ) {
+      if (sizeBytes > limits.maxMessageBytes()) {
         return encode(MeteredRun.tooLarge(limits.maxMessageBytes()));
       }
       metrics.record(command, result, System.nanoTime() - beganNanos);

@@ -53,7 +53,8 @@ final class MeteredRun {
 
   static Reply tooLarge(long maxBytes) {
     return new Reply.Failure(
-        "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN".formatted(maxBytes));
+        "ERR the reply has more than %d bytes; ask for fewer keys, or use HSCAN"
+            .formatted(maxBytes));
   }
 
   private static Optional<Reply> failure(String text) {

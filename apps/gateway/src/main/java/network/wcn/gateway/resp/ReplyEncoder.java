@@ -1,12 +1,11 @@
 package network.wcn.gateway.resp;
-import org.jspecify.annotations.Nullable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
+import org.jspecify.annotations.Nullable;
 
 /** Writes replies. Netty's encoder has none of the types of RESP3. */
 public final class ReplyEncoder {
@@ -91,8 +90,8 @@ public final class ReplyEncoder {
 
   private void add(byte[] part) {
     if (out != null) {
- out.put(part);
- }
+      out.put(part);
+    }
     sizeBytes += part.length;
   }
 

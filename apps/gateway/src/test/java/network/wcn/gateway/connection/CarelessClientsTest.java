@@ -1,7 +1,31 @@
 package network.wcn.gateway.connection;
+import network.wcn.port.time.Ticker;
+import java.util.ArrayDeque;
+import java.util.List;
+import network.wcn.gateway.store.Store;
+import network.wcn.port.metrics.Metrics;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.junit.jupiter.api.Test;
+import network.wcn.gateway.command.Scripts;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import network.wcn.client.WcnClient;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import network.wcn.wire.identity.SecretKey;
+import network.wcn.harness.Seeds;
+import network.wcn.client.InMemoryNetwork;
+import java.util.ArrayList;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.client.Records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -26,7 +50,9 @@ class CarelessClientsTest {
       new GatewayProtocol(
           new Accounts.Open(
               new Store(
-                  records, network::now, new Store.Options(Duration.ofDays(1), false, false, false))),
+                  records,
+                  network::now,
+                  new Store.Options(Duration.ofDays(1), false, false, false))),
           new Scripts(Scripts.Options.DEFAULT, 1, Metrics.none()),
           new ConnectionLimits(1, BUDGET_BYTES),
           started::add,
@@ -142,7 +168,8 @@ class CarelessClientsTest {
 
   @Test
   void aReplyThatASmallRequestMultipliesIsRefusedBeforeItIsBuilt() {
-    Peer asking = new Peer(1, "*19002\r\n$7\r\nCOMMAND\r\n$4\r\nINFO\r\n" + "$3\r\nget\r\n".repeat(19_000));
+    Peer asking =
+        new Peer(1, "*19002\r\n$7\r\nCOMMAND\r\n$4\r\nINFO\r\n" + "$3\r\nget\r\n".repeat(19_000));
 
     asking.tick(0);
 

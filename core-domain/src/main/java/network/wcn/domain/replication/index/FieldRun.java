@@ -1,15 +1,16 @@
 package network.wcn.domain.replication.index;
-import network.wcn.domain.record.Expiration;
-import java.util.HashMap;
-import network.wcn.domain.Bytes;
-import java.util.Optional;
-import network.wcn.domain.record.DeadFields;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.RecordVersion;
-import java.util.Map;
-import network.wcn.domain.record.RecordHeader;
-import network.wcn.domain.replication.MapSummary;
+
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.MapSummary;
 
 /**
  * Sums up consecutive stored fields of a map. It depends neither on the time nor on the map's

@@ -1,8 +1,9 @@
 package network.wcn.domain.replication.index;
-import network.wcn.domain.Bytes;
+
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ArrayList;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldOrder;
 
 /**

@@ -1,14 +1,15 @@
 package network.wcn.domain.replication.index;
-import network.wcn.domain.record.RecordReader;
+
 import java.util.ArrayList;
 import java.util.List;
-import network.wcn.domain.Bytes;
 import java.util.Optional;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.FieldOrder;
+import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
-import network.wcn.domain.record.FieldVisitor;
-import network.wcn.domain.record.FieldOrder;
-import java.util.function.Supplier;
+import network.wcn.domain.record.RecordReader;
 
 /**
  * One visit of a map's fields. It offers the runs of the map's {@link FieldTree} to the visitor,

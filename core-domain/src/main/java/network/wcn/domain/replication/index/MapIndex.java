@@ -1,13 +1,14 @@
 package network.wcn.domain.replication.index;
+
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
-import network.wcn.domain.Bytes;
-import java.util.ArrayList;
-import network.wcn.domain.record.MapKey;
 import java.util.Map;
-import network.wcn.domain.record.RecordKey;
 import java.util.SequencedMap;
-import java.util.Collection;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
 
 /**
  * Keeps a {@link FieldTree} for each large map that was read lately, so that a request costs no

@@ -1,11 +1,11 @@
 package network.wcn.domain.replication.index;
-import network.wcn.domain.Bytes;
-import java.util.function.Predicate;
-import network.wcn.domain.record.RecordHeader;
-import network.wcn.domain.record.FieldVisitor;
-import java.util.function.Supplier;
 
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.record.DeadFields;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.RecordHeader;
 
 /** A visitor that can take the summary of consecutive fields in place of the fields. */
 public interface RunVisitor extends FieldVisitor {

@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.paxos;
-import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -15,6 +14,7 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
+import network.wcn.domain.replication.index.RunVisitor;
 
 /**
  * A database's records as a {@link GuardedWrite} sees them: with the results of the guarded writes

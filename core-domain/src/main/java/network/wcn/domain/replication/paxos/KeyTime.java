@@ -1,7 +1,6 @@
 package network.wcn.domain.replication.paxos;
 
 import network.wcn.domain.operation.Answer;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.replication.quorum.ReplicaClocks;
@@ -19,13 +18,15 @@ public record KeyTime(long nowMillis, long reachedMillis) {
 
   private static final long MAX_GAP_MILLIS = 60_000;
 
-
   /**
    * Returns the time, which is not before that of the key's previous step. That time is ignored
    * once the clocks have been set back, because nothing would expire until they reach it again.
    */
   public static KeyTime of(long passedMillis, long reachedMillis, long decidedAtMillis) {
-    long now = isSetBack(reachedMillis, decidedAtMillis) ? passedMillis : Math.max(passedMillis, decidedAtMillis);
+    long now =
+        isSetBack(reachedMillis, decidedAtMillis)
+            ? passedMillis
+            : Math.max(passedMillis, decidedAtMillis);
     return new KeyTime(now, Math.max(now, reachedMillis));
   }
 

@@ -1,7 +1,4 @@
 package network.wcn.domain.replication.reads;
-import network.wcn.domain.replication.index.FieldRun;
-import network.wcn.domain.record.DeadFields;
-import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.record.DeadFields;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.FieldFilter;
 import network.wcn.domain.record.MapState;
@@ -19,6 +17,8 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.index.FieldRun;
+import network.wcn.domain.replication.index.RunVisitor;
 
 /**
  * Finds the fields of one replica's map that a {@link FieldFilter} selects, and the highest version

@@ -1,11 +1,9 @@
 package network.wcn.domain.replication.reads;
-import network.wcn.domain.replication.index.FieldRun;
-import java.util.function.BiPredicate;
-import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.wcn.domain.Bytes;
@@ -17,6 +15,8 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.index.FieldRun;
+import network.wcn.domain.replication.index.RunVisitor;
 
 /**
  * Walks one replica's fields of a map in order. It passes the live ones on, and sums up the others.

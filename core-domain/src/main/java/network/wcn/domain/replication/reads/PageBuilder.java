@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.reads;
-import network.wcn.domain.replication.index.FieldRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +16,7 @@ import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.index.FieldRun;
 
 /**
  * Builds a database's answer to a request for the next fields of a map, or for their number.

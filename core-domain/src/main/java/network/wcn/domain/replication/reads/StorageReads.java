@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.reads;
-import network.wcn.domain.record.FieldVisitor;
 
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -15,6 +14,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;

@@ -1,7 +1,4 @@
 package network.wcn.simulator.world;
-import network.wcn.domain.replication.index.IndexedWalk;
-import network.wcn.domain.replication.index.MapIndex;
-import network.wcn.domain.replication.index.RunVisitor;
 
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -29,6 +26,9 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.PurgeList;
+import network.wcn.domain.replication.index.IndexedWalk;
+import network.wcn.domain.replication.index.MapIndex;
+import network.wcn.domain.replication.index.RunVisitor;
 
 /**
  * The records of a simulated database: only synced ones survive a crash. Each sync is one batch,

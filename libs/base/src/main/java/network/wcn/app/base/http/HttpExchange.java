@@ -1,6 +1,4 @@
 package network.wcn.app.base.http;
-import io.netty.handler.codec.http.TooLongHttpHeaderException;
-import io.netty.handler.codec.http.TooLongHttpLineException;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -17,6 +15,8 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
+import io.netty.handler.codec.http.TooLongHttpLineException;
 import io.netty.handler.stream.ChunkedStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -112,9 +112,14 @@ final class HttpExchange extends SimpleChannelInboundHandler<HttpObject> {
   private void onUndecodable(ChannelHandlerContext context, Throwable cause) {
     switch (cause) {
       case TooLongHttpHeaderException _ ->
-          answer(context, CompletableFuture.completedFuture(HttpReply.text(431, "the headers are too large\n")));
+          answer(
+              context,
+              CompletableFuture.completedFuture(
+                  HttpReply.text(431, "the headers are too large\n")));
       case TooLongHttpLineException _ ->
-          answer(context, CompletableFuture.completedFuture(HttpReply.text(414, "the URL is too long\n")));
+          answer(
+              context,
+              CompletableFuture.completedFuture(HttpReply.text(414, "the URL is too long\n")));
       default -> exceptionCaught(context, cause);
     }
   }
