@@ -61,9 +61,6 @@ public final class FaultPool {
   private final Set<Integer> awaySlots = new TreeSet<>();
   private final Set<Integer> fullDiskSlots = new TreeSet<>();
 
-  /** Operators that have not caught up since the last rebuild, migration or clock correction. */
-  private final Set<Integer> laggingSlots = new TreeSet<>();
-
   /** The wall clock's time at which each suspended machine stopped. */
   private final Map<Integer, Long> suspendedAtUnixSeconds = new HashMap<>();
 
@@ -73,7 +70,6 @@ public final class FaultPool {
   private boolean isOverQuota;
   private long clockErrorSeconds;
   private boolean mayHaveMissedClockStep;
-  private boolean mayUndoDeletes;
 
   public FaultPool(World world) {
     this.world = world;
@@ -127,11 +123,11 @@ public final class FaultPool {
   }
 
   /**
-   * Returns whether the running rebuild or migration may undo deletes, within the limits that
-   * docs/internals/consistency.md states for old values.
+   * Returns whether a rebuild or migration runs in compatible mode. Where the reference has dropped
+   * a tombstone, a copy can then bring the deleted value back.
    */
   public boolean mayUndoDeletes() {
-    return mayUndoDeletes;
+    return world.scenario.isMixed() && isCopying();
   }
 
   /**
@@ -156,7 +152,6 @@ public final class FaultPool {
 
   /** Starts or ends one fault. */
   public void step() {
-    updateLaggingSlots();
     if (random.nextInt(12) == 0 || backups.isEmpty()) {
       slots().forEach(slot -> backups.put(slot, database(slot).snapshot()));
     }
@@ -182,13 +177,6 @@ public final class FaultPool {
     return world.isRebuilding() || isMigrating();
   }
 
-  private void updateLaggingSlots() {
-    if (!isCopying()) {
-      mayUndoDeletes = false;
-      laggingSlots.removeIf(slot -> database(slot).isUp() && database(slot).gc.isCaughtUpInView());
-    }
-  }
-
   private void toggleAbsence() {
     if (!awaySlots.isEmpty() && random.nextInt(5) > 0) {
       if (random.nextInt(3) < awaySlots.size()) {
@@ -200,7 +188,6 @@ public final class FaultPool {
     if (!awaySlots.add(slot)) {
       return;
     }
-    mayUndoDeletes |= isCopying();
     int variant = random.nextInt(4);
     boolean isPartitioned = variant == 0;
     boolean stopsNodesToo = variant > 1;
@@ -286,7 +273,6 @@ public final class FaultPool {
       return;
     }
     world.trace(() -> kind + " at operator " + slot);
-    recordCopyStart(world.chain.keyspacesInUse().getFirst().members());
     SimulatedDatabase database = database(slot);
     SimulatedDirectory backup = Objects.requireNonNull(backups.get(slot));
     if (kind == Kind.CORRUPTION) {
@@ -335,11 +321,6 @@ public final class FaultPool {
     }
   }
 
-  private void recordCopyStart(List<Integer> members) {
-    mayUndoDeletes |= world.scenario.isMixed() || !laggingSlots.isEmpty();
-    laggingSlots.addAll(members);
-  }
-
   /**
    * Starts or aborts a migration. Does nothing while the clocks are wrong, because changes of the
    * view get their timestamps from the voters' clocks.
@@ -376,7 +357,6 @@ public final class FaultPool {
             .map(geography -> geography.drawLayout(random, members))
             .orElseGet(() -> new UniformLayout(members));
     world.trace(() -> "migration to " + layout.replicas() + " replicas on " + layout.slots());
-    recordCopyStart(layout.slots());
     world.chain.callsToStart(layout).forEach(call -> world.chain.call(SimulatedChain.OWNER, call));
   }
 
@@ -399,18 +379,12 @@ public final class FaultPool {
     world.pass(Recovery.SETTLING_NANOS); // No request is in flight across the step.
     world.trace(() -> "all clocks are " + seconds + " s ahead");
     world.clocks.shiftAll((seconds - clockErrorSeconds) * World.SECOND);
-    if (seconds < clockErrorSeconds) {
-      // Replicas discard the repair history that they recorded under the wrong time.
-      mayUndoDeletes |= isCopying();
-      laggingSlots.addAll(world.chain.keyspacesInUse().getFirst().members());
-    }
     clockErrorSeconds = seconds;
     world.nodes().forEach(SimulatedNode::sampleClocks);
   }
 
   /** Ends all faults, except that full disks stay as they are. */
   public void endAllButFullDisks() {
-    updateLaggingSlots();
     setClockError(0);
     setOverQuota(false);
     world.network.heal();
