@@ -1,6 +1,5 @@
 package network.wcn.domain.replication.reads;
 
-import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
+import network.wcn.domain.replication.index.FieldRun;
 
 /**
  * Builds a database's answer to a request for the next fields of a map, or for their number.
@@ -48,7 +48,9 @@ final class PageBuilder {
     this.wanted = wanted;
     this.maxCount = maxCount;
     this.limits = limits;
-    this.walk = new FieldWalk(header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead);
+    this.walk =
+        new FieldWalk(
+            header, unixMillis, gcHorizonSeconds, this::addLive, this::addDead, this::addRun);
   }
 
   FieldWalk walk() {
@@ -66,13 +68,7 @@ final class PageBuilder {
     Bytes value = usesValue ? payload.get() : Bytes.empty();
     long ofVersion = MapSummary.hashOf(field, header.version());
     liveSum += ofVersion;
-    // Two writes may carry one version.
-    hash +=
-        Hashing.xxh3_64()
-            .hashLongLongLongToLong(
-                ofVersion,
-                header.valueVersion().micros(),
-                Hashing.xxh3_64().hashBytesToLong(value.unsafeArray()));
+    hash += MapSummary.pageHashOf(ofVersion, header, value);
     if (wanted.detail() != Detail.DIGEST) {
       Expiration expiration =
           wanted.viewUnixMillis().isPresent()
@@ -80,6 +76,25 @@ final class PageBuilder {
               : walk.map().plainExpirationOf(header);
       entries.add(new MapEntry(field, new LiveRecord(value, expiration, header.version())));
     }
+    return true;
+  }
+
+  private boolean addRun(FieldRun run, boolean isLive) {
+    if (wanted.listsDead()) {
+      return false;
+    }
+    if (!isLive) {
+      return true;
+    }
+    if (!wanted.isCount()
+        || wanted.detail() != Detail.DIGEST
+        || count + run.valueCount() > maxCount) {
+      return false;
+    }
+    count += run.valueCount();
+    last = run.lastValue();
+    liveSum += run.versionSum();
+    hash += run.countHash();
     return true;
   }
 

@@ -26,6 +26,9 @@ import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.handler.HighestVersions;
 import network.wcn.domain.replication.handler.PurgeList;
+import network.wcn.domain.replication.index.IndexedWalk;
+import network.wcn.domain.replication.index.MapIndex;
+import network.wcn.domain.replication.index.RunVisitor;
 
 /**
  * The records of a simulated database: only synced ones survive a crash. Each sync is one batch,
@@ -45,8 +48,17 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   /** The same records, because comparing two keys hashes both, which makes a search slow. */
   private final Map<RecordKey, StoredRecord> index = new HashMap<>();
 
+  /** So small that a map of a few fields has a tree of several levels. */
+  final MapIndex maps = new MapIndex(new MapIndex.Sizes(1, 1, 2, 1 << 20));
+
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
+
+  /**
+   * In a database of the reference, each key's latest write if that has lost to the stored record.
+   */
+  private final Map<RecordKey, StoredRecord> lostWrites = new HashMap<>();
+
   Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
   private HighestVersions highestVersions = new HighestVersions();
@@ -105,9 +117,15 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   private void mergeAsReference(Write write) {
-    Optional<StoredRecord> merged =
-        read(write.key).map(stored -> ReferenceDatabase.merge(stored, write.incoming));
-    put(write.key, Optional.of(merged.orElse(write.incoming)));
+    StoredRecord incoming =
+        ReferenceDatabase.afterFlush(
+            Optional.ofNullable(lostWrites.remove(write.key)), write.incoming);
+    StoredRecord merged =
+        read(write.key).map(stored -> ReferenceDatabase.merge(stored, incoming)).orElse(incoming);
+    if (merged.header().version().isAfter(incoming.header().version())) {
+      lostWrites.put(write.key, incoming);
+    }
+    put(write.key, Optional.of(merged));
   }
 
   private void scanVersions() {
@@ -117,6 +135,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   private void put(RecordKey key, Optional<StoredRecord> record) {
+    maps.beginWrite(List.of(key));
+    replace(key, record);
+    maps.endWrite();
+  }
+
+  private void replace(RecordKey key, Optional<StoredRecord> record) {
     sizeBytes += sizeOf(key, record) - sizeOf(key, read(key));
     record.ifPresentOrElse(kept -> synced.put(key, kept), () -> synced.remove(key));
     record.ifPresentOrElse(kept -> index.put(key, kept), () -> index.remove(key));
@@ -143,6 +167,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   void crash() {
+    maps.clear();
     unsynced.clear();
     highestVersions = new HighestVersions();
     writesSinceStart = 0;
@@ -160,7 +185,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
     for (RecordKey key : List.copyOf(synced.keySet())) {
       StoredRecord record = synced.get(key);
       if (record != null) {
-        put(key, compactionFilter.apply(key, record));
+        replace(key, compactionFilter.apply(key, record));
       }
     }
   }
@@ -169,6 +194,7 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   void delete(Predicate<RecordKey> filter) {
     unsynced.clear();
     compact((key, record) -> filter.test(key) ? Optional.empty() : Optional.of(record));
+    maps.clear();
   }
 
   @Override
@@ -188,6 +214,12 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
 
   @Override
   public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+    if (visitor instanceof RunVisitor ofRuns && !runsReference.getAsBoolean()) {
+      IndexedWalk walk = maps.begin(map);
+      walk.run(this, after, ofRuns);
+      maps.end(walk);
+      return;
+    }
     for (Map.Entry<RecordKey, StoredRecord> entry : synced.entrySet()) {
       if (entry.getKey() instanceof RecordKey.Field fieldKey
           && fieldKey.map().equals(map)
