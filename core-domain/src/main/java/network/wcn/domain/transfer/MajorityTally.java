@@ -47,6 +47,13 @@ final class MajorityTally {
         >= majority;
   }
 
+  /** Returns whether a majority of the replicas has sent no value for the key. */
+  boolean isOutvoted(long keyHash) {
+    int passes =
+        holders.getOrDefault(keyHash, Map.of()).values().stream().reduce(0, (a, b) -> a | b);
+    return Integer.bitCount(passes) + unreadCount < majority;
+  }
+
   /**
    * Notes a record of the local database. A recent one explains why the passes differ, and settles
    * that.

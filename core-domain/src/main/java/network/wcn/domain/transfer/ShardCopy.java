@@ -24,9 +24,9 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * holds only for a single source, whose place the local database takes. With several, a {@link
  * MajorityTally} decides. Records of verified namespaces are signed, and are always stored.
  *
- * <p>A rebuild from a complete majority then removes the old values that no source has sent. The
- * local database may have been restored to a time before their deletes, whose tombstones it had
- * confirmed.
+ * <p>A rebuild from a complete majority then removes the old values that no source has sent, or in
+ * compatible mode that a majority lacks. The local database may have been restored to a time before
+ * their deletes, whose tombstones it had confirmed.
  *
  * <p>Not thread-safe.
  *
@@ -131,9 +131,10 @@ public final class ShardCopy {
    */
   private Optional<StoredRecord> sweep(long keyHash, RecordHeader local) {
     tally.ifPresent(votes -> votes.addLocal(keyHash, local));
-    return local.isLive(nowUnixSeconds)
-            && Retention.isDayOld(local, nowUnixSeconds)
-            && !sentKeyHashes.contains(keyHash)
+    boolean isDeleted =
+        !sentKeyHashes.contains(keyHash)
+            || tally.filter(votes -> votes.isOutvoted(keyHash)).isPresent();
+    return isDeleted && local.isLive(nowUnixSeconds) && Retention.isDayOld(local, nowUnixSeconds)
         ? Optional.of(StoredRecord.tombstone(local.version().next()))
         : Optional.empty();
   }

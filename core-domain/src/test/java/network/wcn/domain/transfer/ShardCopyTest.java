@@ -101,6 +101,8 @@ class ShardCopyTest {
     "REFILL, -yooo,  o, false, a higher version is outvoted",
     "REFILL, -xooo,  o, false, and so is a tombstone",
     "REFILL, -y---,  -, false, a value that a majority lacks is left out",
+    "REFILL, oo---,  -, false, and is removed if it is old",
+    "REFILL, ooo--,  o, true,  unless our copy may have been the third",
     "REFILL, -oo--,  -, true,  two holders and the lost disk may have been a majority",
     "REFILL, -o--,   -, true,  so may one holder and a replica that is down",
     "REFILL, ryy--,  r, false, a write during the rebuild settles that",
