@@ -154,6 +154,16 @@ class AtomicKeysTest {
   }
 
   @Test
+  void watchNoticesATtlThatIsSetAndRemovedAgain() {
+    gateway.app.records().hset("h", "f", "v", Duration.ofHours(1));
+    for (String request :
+        List.of("HSET h f 1", "EXPIRE h 9", "PERSIST h", "WATCH h", "EXPIRE h 9", "PERSIST h")) {
+      assertThat(client.call(request)).doesNotStartWith("-");
+    }
+    assertThat(send("MULTI", "HLEN h", "EXEC")).endsWith("*[]");
+  }
+
+  @Test
   void aWatchEndsBeforeReplicasForgetADelete() {
     var _ = send("WATCH k");
     gateway.network.advance(Duration.ofMinutes(46));

@@ -46,10 +46,14 @@ public record MapSummary(long liveSum, RecordVersion highest) {
     single
         .filter(header -> header.isLiveAtMillis(nowUnixMillis))
         .ifPresent(header -> stamp.putLong(header.version().micros()));
-    Stream.of(highest, logged, single.map(RecordHeader::version).orElse(RecordVersion.NONE))
+    Stream.of(highest, logged, versionOf(view.named().getFirst()), versionOf(view.header()))
         .filter(version -> version.micros() / 1_000 > nowUnixMillis - MEMORY.toMillis())
         .forEach(version -> stamp.putLong(version.micros()));
     return stamp.putLong(view.mapAt(nowUnixMillis).header().expiration().unixMillis()).getAsLong()
         | 1;
+  }
+
+  private static RecordVersion versionOf(Optional<StoredRecord> record) {
+    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
   }
 }
