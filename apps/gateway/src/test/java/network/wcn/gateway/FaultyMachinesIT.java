@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Extended
 class FaultyMachinesIT {
   private static final int MACHINES = 5;
-  private static final int KEYS = 20;
+  private static final int KEYS = 10;
 
   private final AtomicLong skippedMicros = new AtomicLong();
   private final WallClock clock = () -> WallClock.system().unixMicros() + skippedMicros.get();

@@ -66,7 +66,7 @@ class RedisQuotaIT {
 
       assertReply(":1", "EXPIRE lock 700", "EXPIRE lock 800 GT", RENEW_LOCK, "PERSIST lock");
       assertReply("$-1", "SET lock someone-else NX");
-      assertReply("+OK", "SET lock ours XX", "SET lock me");
+      assertReply("+OK", "SET lock ours XX", "SET lock me", "SET count 8");
       assertReply(":9", "INCR count");
       assertReply(":0", "HSET hash a \"\"", "HSETNX hash a larger");
       assertReply(":1", "EXPIRE hash 700", "EXPIRE hash 800 GT");
@@ -76,7 +76,7 @@ class RedisQuotaIT {
           "storage quota exceeded",
           "SET new \"\"",
           "SET new x NX",
-          "SET count 1",
+          "SET count 100",
           "APPEND lock x",
           "INCR count",
           "HSET hash c 1");
