@@ -19,6 +19,7 @@ import network.wcn.domain.maintenance.DiskBudget;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.storage.StoreException;
+import network.wcn.port.storage.engine.StoreDirectory;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Ticker;
 import org.slf4j.Logger;
@@ -179,12 +180,26 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   private boolean isDiskWritable() {
     try {
       disk.tryWriting();
+      readiness.set(Unready.OUT_OF_INODES, false);
       return true;
     } catch (NoSuchFileException _) {
       return true; // Reopening the store recreates its directory.
     } catch (IOException e) {
       log.atDebug().setCause(e).log("The disk is still failing");
+      // The system reports a lack of inodes as a lack of space.
+      readiness.set(
+          Unready.OUT_OF_INODES,
+          StoreDirectory.ofSystem(String.valueOf(e.getMessage())) == StoreException.Kind.DISK_FULL
+              && hasFreeSpace());
       return false;
+    }
+  }
+
+  private boolean hasFreeSpace() {
+    try {
+      return disk.usableBytes() >= MIN_FREE_BYTES_TO_RESUME;
+    } catch (IOException _) {
+      return false; // The next measurement reports that.
     }
   }
 
@@ -247,6 +262,7 @@ public final class StoreHealth implements StoreListener, AutoCloseable {
   @Override
   public void replaced() {
     faults.clearAll();
+    readiness.set(Unready.OUT_OF_INODES, false);
   }
 
   @Override

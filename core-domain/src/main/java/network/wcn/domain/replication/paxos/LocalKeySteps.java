@@ -65,7 +65,8 @@ public record LocalKeySteps(
         FieldScanner.scan(
             new ReplicaRequest.ScanFields(step.selection().key(), filter.get(), Optional.empty()),
             records,
-            limits());
+            limits(),
+            /* gcHorizonSeconds= */ 0);
     ScannedFields found = ScannedFields.none(filter.get()).and(answer);
     return found.needsRest() && answer.resumeAfter().isPresent()
         ? Optional.empty()

@@ -14,6 +14,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldVisitor;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.MapState;
@@ -183,11 +184,10 @@ public record StorageReads(
             records.read(MapHeader.keyOf(map)),
             now,
             gcHorizonSeconds.getAsLong());
-    records.visitMap(
-        map,
-        after,
+    FieldVisitor untilOverdue =
         (field, header, size, payload) ->
-            !isOverdue.getAsBoolean() && page.walk().visit(field, header, size, payload));
+            !isOverdue.getAsBoolean() && page.walk().visit(field, header, size, payload);
+    records.visitMap(map, after, page.walk().with(untilOverdue, unused -> true));
     return page;
   }
 

@@ -276,7 +276,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "ofTwoValuesOfOneVersionTheFirstStays",
-                  0,
+                  11,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0",
                   "true")
@@ -290,7 +290,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "aTtlChangeTravelsWithoutItsValue",
-                  0,
+                  16,
                   "WriteCoordination",
                   "calls.ask(call.replica(), /* round= */ 1, whole.get());",
                   "calls.answer(DONE);")
