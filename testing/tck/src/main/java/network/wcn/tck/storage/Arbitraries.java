@@ -76,6 +76,8 @@ final class Arbitraries {
       all.add(bareExpiration(50, version));
       all.add(bareExpiration(300, version));
     }
+    // The oldest value has the newest TTL.
+    all.add(ExpectedMerge.of(List.of(value("a", 100, 1), bareExpiration(300, 3))));
     return all;
   }
 

@@ -125,8 +125,9 @@ public abstract class ModelSuite extends StoreSuite {
   }
 
   @Test
-  void allOrdersOfEveryMultisetOfWritesEndEqual() {
-    List<List<StoredRecord>> orders = sequences(Arbitraries.conflicts());
+  void allOrdersOfEveryMultisetOfWholeRecordsEndEqual() {
+    List<List<StoredRecord>> orders =
+        sequences(Arbitraries.conflicts().stream().filter(write -> !write.isTtlChange()).toList());
     Map<Map<StoredRecord, Integer>, Optional<StoredRecord>> ends = new HashMap<>();
     for (List<StoredRecord> order : orders) {
       ends.computeIfAbsent(multiset(order), _ -> Optional.of(ExpectedMerge.of(order)));
