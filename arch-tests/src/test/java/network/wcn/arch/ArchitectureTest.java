@@ -218,6 +218,7 @@ class ArchitectureTest {
               "network.wcn.port.metrics",
               "network.wcn.port.thread",
               "network.wcn.port.time",
+              "jdk.net",
               "io.netty..",
               "org.slf4j..",
               "com.fasterxml.jackson..",
