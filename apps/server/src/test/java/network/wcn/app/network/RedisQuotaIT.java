@@ -62,7 +62,7 @@ class RedisQuotaIT {
       assertReply(":2", "HSET hash a 1 b 2");
       String _ = wcn("network quota client --storage 1kB --dir %s", folder).done();
 
-      await().until(() -> call("SET probe x").contains("quota"));
+      await().until(() -> call("APPEND probe x").contains("quota"));
 
       assertReply(":1", "EXPIRE lock 700", "EXPIRE lock 800 GT", RENEW_LOCK, "PERSIST lock");
       assertReply("$-1", "SET lock someone-else NX");
