@@ -57,6 +57,11 @@ public record Audit(
   /** Extra TTL, so that the record outlives its audit even on a replica whose clock is ahead. */
   private static final long EXPIRY_MARGIN_SECONDS = 3_600;
 
+  /**
+   * How long a reply shows a later write: an hour less than GC keeps it, for a clock that is ahead.
+   */
+  private static final long LATER_WRITES_SHOW_SECONDS = Retention.TOMBSTONE_TTL_SECONDS - 3_600;
+
   /** How an audit has failed. */
   public enum Fault {
     MISSING,
@@ -197,9 +202,7 @@ public record Audit(
     Set<Integer> suspects = new HashSet<>(readForwarders);
     forwarder.ifPresent(suspects::add);
     boolean mayHideLaterWrite =
-        response.metadata().isEmpty()
-            || ageSeconds(nowUnixSeconds)
-                >= Retention.TOMBSTONE_TTL_SECONDS - Retention.LEEWAY_SECONDS;
+        response.metadata().isEmpty() || ageSeconds(nowUnixSeconds) >= LATER_WRITES_SHOW_SECONDS;
     if (!isSigned() && !isSecret() && mayHideLaterWrite) {
       suspects.addAll(otherOperators);
     }
@@ -208,9 +211,8 @@ public record Audit(
 
   /**
    * Returns whether the reply shows that another write superseded the record. Of two values with
-   * the same version the greater wins, so a smaller one indicates corruption. The exception is a
-   * later change of the expiration: it may have made the database drop the value, and then any
-   * value can replace it.
+   * the same version and expiration the greater wins, so a smaller one indicates corruption. With
+   * an earlier expiration, or after a change of it, any value can be there.
    */
   private boolean showsLaterWrite(StorageResponse.Succeeded response, Optional<LiveRecord> found) {
     if (!(response.metadata().orElse(null) instanceof ReplicaMetadata.OfRecord stored)
@@ -221,6 +223,7 @@ public record Audit(
     boolean isDamaged =
         header.payloadVersion().equals(write.version())
             && header.version().equals(write.version())
+            && header.expiration().equals(write.expiration())
             && found.filter(record -> record.value().compareTo(write.value()) < 0).isPresent();
     return !isDamaged && !write.version().isAfter(header.version());
   }

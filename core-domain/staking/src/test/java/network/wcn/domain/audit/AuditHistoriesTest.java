@@ -77,7 +77,8 @@ class AuditHistoriesTest {
           new RequestTrailer.Read(RequestTrailer.Detail.FULL, now, RequestTrailer.Scope.LIVE);
       return (StorageResponse.Succeeded)
           new StorageReads(this, PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false)
-              .answer(new Operation.Get(KEY), Optional.of(trailer).filter(_ -> isOurs), now);
+              .answer(
+                  new Operation.Get(KEY), Optional.of(trailer).filter(_ -> isOurs), now * 1_000);
     }
 
     @Override
