@@ -1,7 +1,7 @@
 package network.wcn.domain.replica;
 
 /**
- * Why a database is incomplete.
+ * Why a database may lack acknowledged writes.
  *
  * @param sinceUnixMicros distinguishes this loss from the database's earlier ones
  */
@@ -16,6 +16,8 @@ public record Loss(Cause cause, long sinceUnixMicros) {
      */
     RESTORED,
     /** It has lost files or records, is a copy or a snapshot, or was declared incomplete. */
-    LOST
+    LOST,
+    /** Its owner has forced it online. It serves reads, but may lack what it has never deleted. */
+    RELEASED
   }
 }

@@ -399,6 +399,18 @@ public final class Replica {
     return contents.missing;
   }
 
+  /** Returns the loss that other replicas are told of: {@link #loss}, or one that was accepted. */
+  public Optional<Loss> reportedLoss() {
+    return dataPhase() == ReplicaPhase.RELEASED
+        ? Optional.of(new Loss(Loss.Cause.RELEASED, missing().since()))
+        : loss();
+  }
+
+  /** Returns whether the database has lost data, and its owner has not accepted that. */
+  public boolean hasUnacceptedLoss() {
+    return dataPhase() == ReplicaPhase.INCOMPLETE && contents.cause != Loss.Cause.RESTORED;
+  }
+
   /** Returns why shards await a rebuild; empty if none does. */
   public Optional<Loss> loss() {
     return hasNoMissingShards()

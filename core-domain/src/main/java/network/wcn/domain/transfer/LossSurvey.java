@@ -99,7 +99,9 @@ public final class LossSurvey {
     Respondent replica = respondent(poll.source().orElse(OWN));
     replica.isBeingAsked = false;
     Optional<Loss> loss =
-        reply instanceof RepairReply.Status status ? status.loss() : Optional.empty();
+        reply instanceof RepairReply.Status status
+            ? status.loss().filter(known -> known.cause() != Loss.Cause.RELEASED)
+            : Optional.empty();
     boolean isAnswer =
         reply instanceof RepairReply.Status
             || (reply instanceof RepairReply.Unsupported && poll.source().isPresent());
@@ -118,7 +120,7 @@ public final class LossSurvey {
   private static boolean isAccepted(Loss.Cause cause, boolean mayHaveHadData) {
     return switch (cause) {
       case EMPTY -> !mayHaveHadData;
-      case RESTORED -> true;
+      case RESTORED, RELEASED -> true;
       case LOST -> false;
     };
   }

@@ -1,4 +1,6 @@
 package network.wcn.domain.transfer;
+import network.wcn.domain.repair.RepairReply;
+import java.util.function.IntFunction;
 
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
@@ -40,6 +42,11 @@ public final class ShardCopy {
   private final Set<Long> sentKeyHashes = new HashSet<>();
   private final long nowUnixSeconds;
 
+  /** The sweep removes only values that were a day old at this Unix time. */
+  private long sweptUpToSeconds;
+
+  private int missingStatusCount;
+
   /** One scan of the shards in one database. */
   public sealed interface Pass {
     /** Returns the slot of the operator to read from; empty for our own database. */
@@ -61,6 +68,7 @@ public final class ShardCopy {
   public ShardCopy(Attempt attempt, boolean isNative, long nowUnixSeconds) {
     this.attempt = attempt;
     this.nowUnixSeconds = nowUnixSeconds;
+    this.sweptUpToSeconds = nowUnixSeconds;
     ShardTransfer transfer = attempt.transfer();
     boolean isSingle =
         attempt.isPartial() || transfer.replaced().stream().anyMatch(attempt.sources()::contains);
@@ -76,6 +84,28 @@ public final class ShardCopy {
     this.sweeps = transfer.purpose() == Purpose.REFILL && !attempt.isPartial();
     if (sweeps) {
       passes.add(new Pass.Sweep());
+    }
+  }
+
+  /**
+   * Takes the statuses of the replicas on which a sweep relies. Call this before the first pass.
+   *
+   * <p>A replica that was forced online may lack a value that nobody has deleted. Its lack counts
+   * only up to its GC horizon, by which it had received what the others had.
+   */
+  public void readStatuses(IntFunction<RepairReply> statusOfSlot) {
+    if (!sweeps) {
+      return;
+    }
+    List<Integer> slots =
+        attempt.sources().isEmpty() ? attempt.transfer().others() : attempt.sources();
+    missingStatusCount = Math.min(slots.size(), attempt.transfer().majority());
+    for (int slot : slots) {
+      RepairReply reply = statusOfSlot.apply(slot);
+      missingStatusCount -= reply instanceof RepairReply.Failed ? 0 : 1;
+      if (reply instanceof RepairReply.Status status && status.loss().isPresent()) {
+        sweptUpToSeconds = Math.min(sweptUpToSeconds, status.gcHorizonSeconds());
+      }
     }
   }
 
@@ -134,13 +164,19 @@ public final class ShardCopy {
     boolean isDeleted =
         !sentKeyHashes.contains(keyHash)
             || tally.filter(votes -> votes.isOutvoted(keyHash)).isPresent();
-    return isDeleted && local.isLive(nowUnixSeconds) && Retention.isDayOld(local, nowUnixSeconds)
+    return isDeleted
+            && local.isLive(nowUnixSeconds)
+            && missingStatusCount <= 0
+            && Retention.isDayOld(local, sweptUpToSeconds)
         ? Optional.of(StoredRecord.tombstone(local.version().next()))
         : Optional.empty();
   }
 
   /** Returns why a rebuild may not count this copy, once all passes have run. */
   public Optional<String> problem() {
+    if (missingStatusCount > 0) {
+      return Optional.of("too few of the other replicas have sent their status");
+    }
     long undecided = tally.filter(unused -> sweeps).map(MajorityTally::undecidedCount).orElse(0L);
     return undecided == 0
         ? Optional.empty()

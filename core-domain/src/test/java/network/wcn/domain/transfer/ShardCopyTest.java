@@ -1,4 +1,9 @@
 package network.wcn.domain.transfer;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.replica.Loss;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairProgress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -206,5 +211,38 @@ class ShardCopyTest {
     assertEquals(Optional.empty(), copy.toStore(copy.passes().get(0), KEY, old));
     assertEquals(Optional.empty(), copy.toStore(copy.passes().get(1), KEY, old));
     assertEquals(Optional.empty(), copy.toStore(copy.passes().get(2), other, old));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1000, false", "1, true"})
+  void aReplicaThatWasForcedOnlineProvesADeleteOnlyUpToItsGcHorizon(
+      long hoursAgo, boolean isRemoved) {
+    RepairReply released =
+        new RepairReply.Status(
+                1,
+                NOW - hoursAgo * HOUR,
+                new DatabaseGc(GcState.lastUsedAt(0), 1).status().history(),
+                RepairProgress.NONE,
+                DatabaseGc.Health.OK,
+                /* isCallerLeader= */ false)
+            .withLoss(Optional.of(new Loss(Loss.Cause.RELEASED, 0)));
+    ShardCopy copy = copy(Purpose.REFILL, 3);
+
+    copy.readStatuses(_ -> released);
+
+    assertEquals(
+        isRemoved, copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent());
+  }
+
+  @Test
+  void aRebuildRemovesNothingWithoutTheStatusesOfItsSources() {
+    ShardCopy copy = copy(Purpose.REFILL, 3);
+
+    copy.readStatuses(_ -> new RepairReply.Failed("down"));
+
+    assertEquals(
+        Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
+    assertEquals(
+        Optional.of("too few of the other replicas have sent their status"), copy.problem());
   }
 }

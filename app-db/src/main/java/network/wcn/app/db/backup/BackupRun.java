@@ -85,6 +85,12 @@ final class BackupRun {
     log.atInfo().addKeyValue("dump", row.fileName()).log("Backing up");
     BackupRow completed;
     try {
+      if (store.missing().replica().hasUnacceptedLoss()) {
+        // Such a backup would look whole, and in time displace the good ones.
+        throw new BackupException(
+            DatabaseBackupProblem.DUMP_FAILED,
+            "the database has lost data; wait until it is rebuilt, or restore or release it");
+      }
       // An interrupted backup may have left its copy behind, which may be filling the disk.
       removeCopy(database);
       pruning.makeRoom(CATALOGUE_BYTES);

@@ -1,4 +1,6 @@
 package network.wcn.domain.replication.coordination;
+import java.util.Set;
+import java.util.HashSet;
 
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +26,7 @@ final class SettlingRead extends MajorityRead {
 
   private final int slot;
   private final long repairBeganSeconds;
+  private final Set<Integer> storing = new HashSet<>(8);
 
   SettlingRead(RecordKey key, int slot, long repairBeganSeconds, CoordinationContext context) {
     super(new Operation.Get(key), context);
@@ -35,7 +38,10 @@ final class SettlingRead extends MajorityRead {
   void onReply(PendingCalls.Pending call, ReplicaReply reply) {
     super.onReply(call, reply);
     if (call.round() == REPAIRS && reply.isDone()) {
-      calls.answer(WriteCoordination.DONE);
+      storing.remove(call.replica());
+      if (storing.isEmpty()) {
+        calls.answer(WriteCoordination.DONE);
+      }
     } else if (call.round() == REPAIRS || (call.replica() == slot && !copies.containsKey(slot))) {
       refuse(Refusal.network("the replica cannot read or store the record"));
     }
@@ -64,9 +70,12 @@ final class SettlingRead extends MajorityRead {
       calls.answer(WriteCoordination.DONE);
     } else if (agreed.isPresent()
         && own.map(agreed.get()::merge).orElse(agreed.get()).equals(agreed.get())) {
-      store(agreed.get());
+      store(agreed.get(), Set.of(slot));
     } else if (ownSeconds + MIN_AGE_TO_REPLACE_SECONDS < context.nowUnixSeconds()) {
-      store(replacementOf(own.orElseThrow()));
+      // The majority needs the new version of a value too, or its later TTL changes would lose.
+      store(
+          replacementOf(own.orElseThrow()),
+          winner.orElseThrow().liveUntil().isPresent() ? copies.keySet() : Set.of(slot));
     } else if (ownSeconds > repairBeganSeconds) {
       calls.answer(
           WriteCoordination.DONE); // Like any write since then, it is left to a later repair.
@@ -89,7 +98,8 @@ final class SettlingRead extends MajorityRead {
         .orElseGet(() -> StoredRecord.tombstone(next));
   }
 
-  private void store(StoredRecord record) {
-    calls.ask(slot, REPAIRS, new ReplicaRequest.Repair(read.recordKey(), record));
+  private void store(StoredRecord record, Set<Integer> replicas) {
+    storing.addAll(replicas);
+    calls.askAll(replicas, REPAIRS, new ReplicaRequest.Repair(read.recordKey(), record));
   }
 }

@@ -16,8 +16,6 @@ public record KeyTime(long nowMillis, long reachedMillis) {
   /** How far correct clocks may differ. */
   static final long SKEW_MILLIS = 1_000;
 
-  private static final long MAX_GAP_MILLIS = 60_000;
-
   /**
    * Returns the time, which is not before that of the key's previous step. That time is ignored
    * once the clocks have been set back, because nothing would expire until they reach it again.
@@ -35,8 +33,12 @@ public record KeyTime(long nowMillis, long reachedMillis) {
     return decidedAtMillis > reachedMillis + SKEW_MILLIS;
   }
 
+  /**
+   * Returns whether the clocks are close enough for a step. Clients take the later time for the
+   * present, and delete what expires before it.
+   */
   public boolean isKnown() {
-    return reachedMillis - nowMillis <= MAX_GAP_MILLIS;
+    return reachedMillis - nowMillis <= SKEW_MILLIS;
   }
 
   /**

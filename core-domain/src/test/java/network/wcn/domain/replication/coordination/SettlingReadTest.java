@@ -1,14 +1,16 @@
 package network.wcn.domain.replication.coordination;
-import network.wcn.domain.operation.Answer;
-import org.junit.jupiter.api.Test;
-import java.util.Optional;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.Bytes;
+
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
-import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.Test;
 
 /** A full repair in compatible mode has found that the copy of replica 0 differs from another. */
 class SettlingReadTest {
@@ -49,6 +51,9 @@ class SettlingReadTest {
     vote(NOW + 61);
 
     assertThat(ownValue()).contains(AGREED.payload());
+    assertThat(group.stored(1, single()))
+        .as("later TTL changes name this version")
+        .isEqualTo(group.stored(0, single()));
   }
 
   @Test

@@ -1,10 +1,12 @@
 package network.wcn.domain.replication.paxos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
 import java.util.stream.IntStream;
 import network.wcn.domain.replication.quorum.MajorityQuorum;
-import org.junit.jupiter.api.Test;
 import network.wcn.domain.replication.quorum.ReplicaClocks;
-import java.util.List;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
 
 class KeyTimeTest {
   private static final long NOW = 1_800_000_000_000L;
@@ -36,5 +38,11 @@ class KeyTimeTest {
   void aStepIsNotEarlierThanThePreviousOneUnlessTheClocksWereSetBack() {
     assertThat(timeOf(NOW + 900, 0, 0).nowMillis()).isEqualTo(NOW + 900);
     assertThat(timeOf(NOW + 3_600_000, 0, 0).nowMillis()).isEqualTo(NOW);
+  }
+
+  @Test
+  void aBareMajorityWithOneFastClockDecidesNothing() {
+    assertThat(timeOf(0, 40_000, 0).isKnown()).isFalse();
+    assertThat(timeOf(0, 900, 0).isKnown()).isTrue();
   }
 }

@@ -204,7 +204,9 @@ public final class SimulatedDatabase {
   /** Returns the reply to a request for the repair status. */
   RepairReply statusReply() {
     RepairReply reply = gc.statusReply();
-    return reply instanceof RepairReply.Status status ? status.withLoss(replica.loss()) : reply;
+    return reply instanceof RepairReply.Status status
+        ? status.withLoss(replica.reportedLoss())
+        : reply;
   }
 
   /** Forces the database online, so that it serves reads from the data that it has. */

@@ -1,6 +1,4 @@
 package network.wcn.simulator.world;
-import network.wcn.domain.repair.RepairReply;
-import java.util.HashMap;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -22,6 +20,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
 import network.wcn.domain.transfer.FirstWrites;
@@ -334,6 +333,7 @@ final class SimulatedMigrations {
       this.attempt = effect.attempt();
       this.copy =
           new ShardCopy(attempt, node.view().releases().isNative(), node.clock.unixSeconds());
+      copy.readStatuses(slot -> statusOf(slot).orElse(new RepairReply.Failed("no answer")));
       this.passes = copy.passes().iterator();
     }
 
@@ -412,7 +412,6 @@ final class SimulatedMigrations {
       }
     }
   }
-
 
   private Optional<RepairReply> statusOf(int slot) {
     return (slot == node.slot ? Optional.of(node) : nodeOf(slot))

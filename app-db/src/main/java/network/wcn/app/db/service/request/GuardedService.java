@@ -1,4 +1,5 @@
 package network.wcn.app.db.service.request;
+import network.wcn.domain.identity.Namespace;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -103,7 +104,17 @@ public final class GuardedService implements RpcService, AutoCloseable {
       return Optional.empty();
     }
     lastUse.noteRequest();
-    return lastUse.secondsBehind() > 0 ? Optional.of(CLOCK_SET_BACK) : Optional.empty();
+    // Nodes read their own records to find out whether the database is complete.
+    return lastUse.secondsBehind() > 0 && !isForNodes(call)
+        ? Optional.of(CLOCK_SET_BACK)
+        : Optional.empty();
+  }
+
+  private static boolean isForNodes(InboundCall call) {
+    return StoragePayloads.readRequest(call.method(), call.payload())
+        .operation()
+        .namespace()
+        .equals(Namespace.OF_NODES);
   }
 
   private void answer(InboundCall call, OwnershipCheck check) {

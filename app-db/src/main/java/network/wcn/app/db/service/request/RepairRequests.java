@@ -157,7 +157,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
             reply instanceof RepairReply.Status status
                 ? status
                     .withReleases(finalized.releases())
-                    .withLoss(store.missing().replica().loss())
+                    .withLoss(store.missing().replica().reportedLoss())
                 : reply));
   }
 

@@ -150,6 +150,7 @@ final class ShardCopier implements AutoCloseable {
     ShardCopy copy =
         new ShardCopy(effect.attempt(), view.releases().isNative(), clock.unixSeconds());
     Target target = targetIn(view);
+    copy.readStatuses(slot -> currentStatus(OptionalInt.of(slot)));
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data of all replicas");
