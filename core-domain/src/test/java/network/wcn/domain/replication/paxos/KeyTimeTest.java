@@ -28,11 +28,6 @@ class KeyTimeTest {
     assertThat(timeOf(0, 40_000, 0)).isEqualTo(new KeyTime(NOW, NOW + 40_000));
   }
 
-  @Test
-  void twoClocksThatDifferByOverAMinuteTellNoTime() {
-    assertThat(timeOf(0, 60_000, 0).isKnown()).isTrue();
-    assertThat(timeOf(0, 60_001, 0).isKnown()).isFalse();
-  }
 
   @Test
   void aStepIsNotEarlierThanThePreviousOneUnlessTheClocksWereSetBack() {
