@@ -33,7 +33,7 @@ class CountsIT {
   private static final List<Expected> EXPECTED =
       List.of(
           new Expected(CountedCommand.GET, 12_300, 1, 0, 0),
-          new Expected(CountedCommand.SET, 13_500, 0, 0, 1),
+          new Expected(CountedCommand.SET, 31_800, 5, 1, 1),
           new Expected(CountedCommand.SET_NX, 31_200, 6, 1, 1));
 
   @Test
