@@ -32,16 +32,26 @@ class CorrectedClockIT {
       for (Duration step : List.of(year, rough.minus(year))) {
         machines.pass(step);
         machines.start(machines.all());
+        if (step.isNegative()) {
+          confirmClock(machines);
+        }
         machines.clientOnMachine("set key wrong --ttl unlimited");
         machines.kill(machines.all());
       }
       machines.pass(rough.negated());
+      String _ = machines.db(1, "release");
       machines.start(machines.all());
 
       var _ = machines.client("set key right");
 
       assertEquals(Optional.of("right"), machines.client("get key"));
     }
+  }
+
+  /** A single machine has no peer to tell it which of its two times is right. */
+  private static void confirmClock(MachineProcesses machines) throws IOException {
+    machines.awaitStatus("clock_set_back");
+    String _ = machines.db(1, "release");
   }
 
   static List<Arguments> networks() {
@@ -64,6 +74,9 @@ class CorrectedClockIT {
       machines.kill(machines.all());
       machines.pass(error.negated());
       machines.start(machines.all());
+      if (count == 1) {
+        confirmClock(machines);
+      }
 
       var _ = machines.client("set replaced new --ttl 1h");
       var _ = machines.client("del deleted");

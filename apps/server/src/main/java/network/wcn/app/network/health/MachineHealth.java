@@ -114,7 +114,8 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
           "not ready: "
               + ready.path("reasons").valueStream().map(JsonNode::asText).collect(joining(", "))
               + missingShardsText
-              + (isDiskFull() ? "; " + Unready.DISK_FULL.advice() : "")
+              + adviceOn(Unready.DISK_FULL)
+              + adviceOn(Unready.CLOCK_SET_BACK)
               + (ready.has("repair") ? "; " + Printable.line(ready.get("repair").asText()) : ""));
     }
     if (status.isMissingNode()) {
@@ -139,12 +140,10 @@ public record MachineHealth(Machine machine, JsonNode ready, JsonNode status) {
     return AwaitedReplicas.of(status).advice(AwaitedReplicas.RELEASE_ON_MACHINE).or(this::problem);
   }
 
-  private boolean isDiskFull() {
-    return ready
-        .path("reasons")
-        .valueStream()
-        .map(JsonNode::asText)
-        .anyMatch(Unready.DISK_FULL.text()::equals);
+  private String adviceOn(Unready reason) {
+    boolean isReported =
+        ready.path("reasons").valueStream().map(JsonNode::asText).anyMatch(reason.text()::equals);
+    return isReported ? "; " + reason.advice() : "";
   }
 
   public RepairAdvice repair() {
