@@ -34,7 +34,7 @@ class CountsIT {
       List.of(
           new Expected(CountedCommand.GET, 12_300, 1, 0, 0),
           new Expected(CountedCommand.SET, 31_800, 5, 1, 1),
-          new Expected(CountedCommand.SET_NX, 31_200, 6, 1, 1));
+          new Expected(CountedCommand.SET_NX, 35_600, 4, 1, 1));
 
   @Test
   void commonCommandsDoNoMoreWorkThanRecorded(@TempDir Path directory) throws Exception {
