@@ -179,7 +179,8 @@ public final class FakeNodes implements RpcTransport {
             TimeCodec.encode(
                 OptionalLong.of(clock.unixMicros() + aheadMicros),
                 TimeToLive.MAX,
-                releases.isNative(), /* hasOneReplica= */ false));
+                releases.isNative(),
+                /* hasOneReplica= */ false));
       } else {
         outcome.failed(new LinkException(LinkException.Kind.STREAM_FINISHED, "unknown method"));
       }

@@ -100,7 +100,6 @@ final class RetentionTest {
     assertEquals(REMOVE, verdictOn(value(-1L, WRITTEN_NOW), NOW));
   }
 
-
   @Test
   void aRecordIsKeptHoweverFarAheadItsVersionIs() {
     RecordVersion ahead = new RecordVersion((NOW + 2 * HOUR) * 1_000_000);

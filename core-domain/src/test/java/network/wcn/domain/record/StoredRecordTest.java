@@ -1,14 +1,12 @@
 package network.wcn.domain.record;
-import java.util.Optional;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import network.wcn.domain.Bytes;
 import org.junit.jupiter.api.Tag;
@@ -147,15 +145,20 @@ class StoredRecordTest {
     StoredRecord later = value("later", NOW, 6);
     StoredRecord renewal = renewalOf(5);
 
-    assertEquals(Optional.of(new Expiration(NOW + 99)), renewal.completedBy(() -> Optional.of(read)).map(whole -> whole.header().expiration()));
+    assertEquals(
+        Optional.of(new Expiration(NOW + 99)),
+        renewal.completedBy(() -> Optional.of(read)).map(whole -> whole.header().expiration()));
     assertEquals(Optional.of(later), renewal.completedBy(() -> Optional.of(later)));
     assertEquals(Optional.empty(), renewal.completedBy(Optional::empty));
     assertEquals(Optional.empty(), renewal.completedBy(() -> Optional.of(value("older", NOW, 4))));
-    assertEquals(Optional.empty(), renewal.completedBy(() -> Optional.of(StoredRecord.of(read.header().withoutPayload()))));
+    assertEquals(
+        Optional.empty(),
+        renewal.completedBy(() -> Optional.of(StoredRecord.of(read.header().withoutPayload()))));
   }
 
   private static StoredRecord renewalOf(long valueVersion) {
-    return StoredRecord.renewal(new RecordVersion(valueVersion), new Expiration(NOW + 99), new RecordVersion(7));
+    return StoredRecord.renewal(
+        new RecordVersion(valueVersion), new Expiration(NOW + 99), new RecordVersion(7));
   }
 
   /** Returns a value, a tombstone, or a renewed value whose payload GC may have dropped. */
@@ -166,19 +169,26 @@ class StoredRecordTest {
       case 0 -> StoredRecord.value(Bytes.utf8("v" + random.nextInt(2)), expiration, version);
       case 1 -> StoredRecord.tombstone(version);
       default -> {
-        RecordHeader renewed = new RecordHeader(PayloadKind.VALUE, version, expiration, new RecordVersion(version.micros() + random.nextInt(3)));
-        yield version.micros() > 1 && random.nextBoolean() ? StoredRecord.of(renewed.withoutPayload()) : new StoredRecord(renewed, Bytes.utf8("v"));
+        RecordHeader renewed =
+            new RecordHeader(
+                PayloadKind.VALUE,
+                version,
+                expiration,
+                new RecordVersion(version.micros() + random.nextInt(3)));
+        yield version.micros() > 1 && random.nextBoolean()
+            ? StoredRecord.of(renewed.withoutPayload())
+            : new StoredRecord(renewed, Bytes.utf8("v"));
       }
     };
   }
-
 
   @Test
   void headersForeseeWhatAMergeChanges() {
     SplittableRandom random = new SplittableRandom(7);
     for (int pair = 0; pair < 20_000; pair++) {
       StoredRecord stored = randomWrite(random).merge(randomWrite(random));
-      StoredRecord incoming = random.nextBoolean() ? randomWrite(random) : renewalOf(random.nextInt(4));
+      StoredRecord incoming =
+          random.nextBoolean() ? randomWrite(random) : renewalOf(random.nextInt(4));
       boolean foreseen = StoredRecord.leavesUnchanged(stored.header(), incoming.header());
       if (foreseen) {
         assertEquals(stored, stored.merge(incoming));

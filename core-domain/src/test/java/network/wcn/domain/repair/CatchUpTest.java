@@ -1,5 +1,4 @@
 package network.wcn.domain.repair;
-import network.wcn.domain.release.NetworkReleases;
 
 import static network.wcn.domain.repair.ThreeReplicas.key;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.replication.listing.KeyScan;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

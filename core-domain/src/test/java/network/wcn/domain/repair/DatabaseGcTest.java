@@ -69,7 +69,7 @@ class DatabaseGcTest {
     restartAfter(0);
 
     assertThat(run(6 * HOUR).expirySeconds()).isEqualTo(START + 12 * HOUR);
-assertThat(run(HOUR).expirySeconds()).isEqualTo(wall);
+    assertThat(run(HOUR).expirySeconds()).isEqualTo(wall);
   }
 
   @Test

@@ -38,13 +38,13 @@ class TombstoneGcTest {
 
   @Test
   void aTombstoneThatAllReplicasHaveIsPurgedAfterOneOrTwoDays() {
- delete();
- network.passSeconds(1);
- network.now += ThreeReplicas.DAY - 60;
- network.settle();
- assertThat(a.records).containsKey(KEY);
+    delete();
+    network.passSeconds(1);
+    network.now += ThreeReplicas.DAY - 60;
+    network.settle();
+    assertThat(a.records).containsKey(KEY);
 
- network.passDays(1);
+    network.passDays(1);
 
     assertThat(a.records).isEmpty();
   }
@@ -68,8 +68,8 @@ class TombstoneGcTest {
 
     assertThat(c.records.values()).noneMatch(record -> record.isLive(network.now));
     assertThat(c.health).isEqualTo(DatabaseGc.Health.OK);
- network.passDays(1);
- assertThat(a.records).isEmpty();
+    network.passDays(1);
+    assertThat(a.records).isEmpty();
   }
 
   @Test
@@ -115,8 +115,8 @@ class TombstoneGcTest {
     delete();
     network.passDays(9);
 
- c.restart();
- network.passDays(2);
+    c.restart();
+    network.passDays(2);
 
     assertThat(network.all).allMatch(member -> member.records.isEmpty());
   }
@@ -147,7 +147,8 @@ class TombstoneGcTest {
 
     assertThat(b.records).containsEntry(KEY, tombstone);
     assertThat(third().confirmedSeconds()).isGreaterThan(network.now - ThreeReplicas.DAY);
-    assertThat(third().settledSeconds()).isLessThanOrEqualTo(tombstone.header().version().unixSeconds());
+    assertThat(third().settledSeconds())
+        .isLessThanOrEqualTo(tombstone.header().version().unixSeconds());
   }
 
   @Test

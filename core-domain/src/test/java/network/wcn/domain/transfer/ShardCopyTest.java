@@ -1,9 +1,4 @@
 package network.wcn.domain.transfer;
-import network.wcn.domain.repair.GcState;
-import network.wcn.domain.replica.Loss;
-import network.wcn.domain.repair.DatabaseGc;
-import network.wcn.domain.repair.RepairReply;
-import network.wcn.domain.repair.RepairProgress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -20,6 +15,11 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairProgress;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.verified.Owners;

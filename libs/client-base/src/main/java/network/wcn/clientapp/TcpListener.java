@@ -1,5 +1,4 @@
 package network.wcn.clientapp;
-import java.util.Map;
 
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
@@ -14,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketOption;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import jdk.net.ExtendedSocketOptions;

@@ -50,7 +50,8 @@ record RepairTrailer(
   }
 
   RepairTrailer withLoss(Optional<Loss> own) {
-    return new RepairTrailer(fetchedSeconds, releases, missed, settledSeconds, own, /* hasLossField= */ true);
+    return new RepairTrailer(
+        fetchedSeconds, releases, missed, settledSeconds, own, /* hasLossField= */ true);
   }
 
   void write(PostcardWriter out) {
@@ -91,7 +92,7 @@ record RepairTrailer(
             in -> new ServerReleases(readRelease(in), in.option(RepairTrailer::readRelease)));
     MissedShards missed = body.remaining() == 0 ? MissedShards.NONE : readMissed(body);
     List<Long> settledSeconds =
- body.remaining() == 0 ? List.of() : body.list(1, PostcardReader::u64);
+        body.remaining() == 0 ? List.of() : body.list(1, PostcardReader::u64);
     boolean hasLossField = body.remaining() > 0;
     Optional<Loss> loss =
         hasLossField

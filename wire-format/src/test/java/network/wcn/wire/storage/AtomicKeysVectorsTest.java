@@ -142,7 +142,7 @@ class AtomicKeysVectorsTest {
     Bytes response = TimeCodec.encode(OptionalLong.of(5), TimeToLive.MAX, true, true);
 
     assertEquals("0105809a9e01010101", response.toHex());
- assertTrue(TimeCodec.decodeHasOneReplica(response));
+    assertTrue(TimeCodec.decodeHasOneReplica(response));
     assertTrue(TimeCodec.decodeIsNative(response));
     assertEquals(TimeToLive.MAX, TimeCodec.decodeMaxTtl(response));
     assertFalse(

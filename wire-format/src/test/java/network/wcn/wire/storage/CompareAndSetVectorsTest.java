@@ -1,18 +1,15 @@
 package network.wcn.wire.storage;
-import network.wcn.domain.replication.StorageRequest;
-import network.wcn.domain.api.StorageMethod;
-import network.wcn.domain.replication.StorageResponse;
-import network.wcn.domain.operation.Answer;
 
 import static network.wcn.wire.storage.RecordedReplicas.NOW;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -22,6 +19,8 @@ import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
+import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.wire.Vectors;
 import network.wcn.wire.storage.RecordedReplicas.Call;
 import org.junit.jupiter.api.Test;
@@ -64,7 +63,10 @@ class CompareAndSetVectorsTest {
   }
 
   private static Call callOf(JsonNode call) {
-    return new Call(call.required("method").asInt(), call.required("request").asText(), call.required("response").asText());
+    return new Call(
+        call.required("method").asInt(),
+        call.required("request").asText(),
+        call.required("response").asText());
   }
 
   private static void assertClientCall(String name, List<Call> actual) {
@@ -76,8 +78,11 @@ class CompareAndSetVectorsTest {
 
   /** Releases choose different versions for a write. */
   private static Object withoutVersion(Call call) {
-    StorageResponse response = StorageCodec.decodeResponse(StorageMethod.GET_EXP, Bytes.fromHex(call.response()));
-    return response instanceof StorageResponse.Succeeded(Answer.Decided decided, _) ? decided.outcome() : response;
+    StorageResponse response =
+        StorageCodec.decodeResponse(StorageMethod.GET_EXP, Bytes.fromHex(call.response()));
+    return response instanceof StorageResponse.Succeeded(Answer.Decided decided, _)
+        ? decided.outcome()
+        : response;
   }
 
   @Test
@@ -170,7 +175,8 @@ class CompareAndSetVectorsTest {
   @Test
   void aBallotOfTheRecordLogGetsNoVote() {
     Call prepare = callOf(CASES.required("create").required("calls").get(1));
-    StorageRequest request = StorageCodec.decodeRequest(StorageMethod.GET_EXP, Bytes.fromHex(prepare.request()));
+    StorageRequest request =
+        StorageCodec.decodeRequest(StorageMethod.GET_EXP, Bytes.fromHex(prepare.request()));
 
     assertEquals(StorageResponse.of(new Answer.Expires(Optional.empty())), three.serve(0, request));
   }

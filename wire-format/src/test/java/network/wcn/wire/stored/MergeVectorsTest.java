@@ -57,8 +57,10 @@ class MergeVectorsTest {
           "version 0 stores nothing, the reference an empty shell",
           "write_data of an all-zero value",
           "version 0 stores nothing, the reference an empty shell",
-          "set and newer del, compaction", "a tombstone is remembered for a day",
-"set, del, newer set_exp", "a TTL change does not apply to a tombstone",
+          "set and newer del, compaction",
+          "a tombstone is remembered for a day",
+          "set, del, newer set_exp",
+          "a TTL change does not apply to a tombstone",
           "expired set, compaction",
           "an expired value is remembered for a day, so that nothing older comes back");
 

@@ -438,8 +438,7 @@ class SessionTest {
   })
   void onlyPlainReadsOfAReadonlyConnectionUseTheNearestReplica(
       boolean isEnabled, String before, String request, boolean isNearest) {
-    Store.Options options =
-        new Store.Options(Duration.ofDays(1), false, false, false, isEnabled);
+    Store.Options options = new Store.Options(Duration.ofDays(1), false, false, false, isEnabled);
     session =
         new Session(
             7,

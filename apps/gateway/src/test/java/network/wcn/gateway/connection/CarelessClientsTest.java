@@ -1,27 +1,4 @@
 package network.wcn.gateway.connection;
-import network.wcn.port.time.Ticker;
-import java.util.ArrayDeque;
-import java.util.List;
-import network.wcn.gateway.store.Store;
-import network.wcn.port.metrics.Metrics;
-import java.time.Duration;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedDeque;
-import org.junit.jupiter.api.Test;
-import network.wcn.gateway.command.Scripts;
-import network.wcn.app.base.metrics.PrometheusMetrics;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import network.wcn.client.WcnClient;
-import java.util.Collections;
-import java.util.Deque;
-import java.util.concurrent.TimeUnit;
-import network.wcn.wire.identity.SecretKey;
-import network.wcn.harness.Seeds;
-import network.wcn.client.InMemoryNetwork;
-import java.util.ArrayList;
-import network.wcn.gateway.command.Accounts;
-import network.wcn.client.Records;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,6 +10,29 @@ import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.nio.channels.ClosedChannelException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import network.wcn.app.base.metrics.PrometheusMetrics;
+import network.wcn.client.InMemoryNetwork;
+import network.wcn.client.Records;
+import network.wcn.client.WcnClient;
+import network.wcn.gateway.command.Accounts;
+import network.wcn.gateway.command.Scripts;
+import network.wcn.gateway.store.Store;
+import network.wcn.harness.Seeds;
+import network.wcn.port.metrics.Metrics;
+import network.wcn.port.time.Ticker;
+import network.wcn.wire.identity.SecretKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Runs many connections without sockets, on simulated time. */
 class CarelessClientsTest {

@@ -118,6 +118,7 @@ class CommandRunnerTest {
 
   @SuppressWarnings("NullAway") // The runner does not look at the steps of a script.
   private static Action.Work workOf(ScriptJob job) {
-    return new Action.Work("eval", List.of(), Set.of(), true, null, null, null, Optional.of(job), Optional.empty());
+    return new Action.Work(
+        "eval", List.of(), Set.of(), true, null, null, null, Optional.of(job), Optional.empty());
   }
 }

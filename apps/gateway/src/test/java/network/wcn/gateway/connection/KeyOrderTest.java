@@ -17,7 +17,15 @@ class KeyOrderTest {
     List<Bytes> keys = List.of(Bytes.utf8("k"));
     return new KeyOrder.Turn(
         new Action.Work(
-            command, keys, Set.of(Bytes.utf8(field)), true, null, null, null, Optional.empty(), Optional.empty()),
+            command,
+            keys,
+            Set.of(Bytes.utf8(field)),
+            true,
+            null,
+            null,
+            null,
+            Optional.empty(),
+            Optional.empty()),
         start);
   }
 
@@ -25,7 +33,9 @@ class KeyOrderTest {
   private static KeyOrder.Turn read(String command, Runnable start) {
     List<Bytes> keys = List.of(Bytes.utf8("k"));
     return new KeyOrder.Turn(
-        new Action.Work(command, keys, Set.of(), false, null, null, null, Optional.empty(), Optional.empty()), start);
+        new Action.Work(
+            command, keys, Set.of(), false, null, null, null, Optional.empty(), Optional.empty()),
+        start);
   }
 
   @ParameterizedTest

@@ -150,12 +150,12 @@ final class MergingRead extends RecordRead {
     if (isResolved && quorum.isReachedBy(holders)) {
       QuorumRecord found = new QuorumRecord(record, mapHeader, clocks.passed());
       long doubtMillis = found.doubtMillis(clocks);
-boolean hasWaited = isLastReply || !mayWaitForClocks;
-if (doubtMillis == 0 || (hasWaited && doubtMillis <= ReplicaClocks.USUAL_GAP_MILLIS)) {
-  conclude(found);
-} else if (isLastReply) {
-  refuse(ReplicaClocks.DISAGREEMENT);
-}
+      boolean hasWaited = isLastReply || !mayWaitForClocks;
+      if (doubtMillis == 0 || (hasWaited && doubtMillis <= ReplicaClocks.USUAL_GAP_MILLIS)) {
+        conclude(found);
+      } else if (isLastReply) {
+        refuse(ReplicaClocks.DISAGREEMENT);
+      }
     } else if (!quorum.isReachedBy(candidates)) {
       Optional<QuorumRecord> found = sawFullDisk ? withoutRepair() : Optional.empty();
       found.ifPresent(this::conclude);

@@ -25,10 +25,14 @@ public record QuorumRecord(
     return record.flatMap(stored -> LiveRecord.of(stored, MapState.of(mapHeader), nowUnixMillis));
   }
 
-/** See {@link ReplicaClocks#doubtMillis}. */
-long doubtMillis(ReplicaClocks clocks) {
-  return record.map(StoredRecord::header).filter(header -> header.kind() == PayloadKind.VALUE).map(header -> clocks.doubtMillis(MapState.of(mapHeader).endOf(header))).orElse(0L);
-}
+  /** See {@link ReplicaClocks#doubtMillis}. */
+  long doubtMillis(ReplicaClocks clocks) {
+    return record
+        .map(StoredRecord::header)
+        .filter(header -> header.kind() == PayloadKind.VALUE)
+        .map(header -> clocks.doubtMillis(MapState.of(mapHeader).endOf(header)))
+        .orElse(0L);
+  }
 
   StorageResponse responseTo(Operation.RecordRead read) {
     return StorageResponse.of(

@@ -1,9 +1,9 @@
 package network.wcn.domain.replication.coordination;
-import java.util.Set;
-import java.util.HashSet;
 
+import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordHeader;

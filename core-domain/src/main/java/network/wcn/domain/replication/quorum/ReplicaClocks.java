@@ -1,8 +1,8 @@
 package network.wcn.domain.replication.quorum;
-import network.wcn.domain.operation.Refusal;
 
 import java.time.Duration;
 import java.util.Arrays;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 
 /**
@@ -17,9 +17,11 @@ public final class ReplicaClocks {
   public static final Duration MAX_WAIT = Duration.ofMillis(300);
 
   /** The refusal if the clocks that have answered are too far apart to tell what has expired. */
-public static final Refusal DISAGREEMENT = Refusal.network("the replicas' clocks differ, and too few have answered to tell which is right");
+  public static final Refusal DISAGREEMENT =
+      Refusal.network(
+          "the replicas' clocks differ, and too few have answered to tell which is right");
 
-/** Replies can be this far apart because of latency alone. */
+  /** Replies can be this far apart because of latency alone. */
   public static final long USUAL_GAP_MILLIS = 250;
 
   private final MajorityQuorum set;
@@ -52,10 +54,15 @@ public static final Refusal DISAGREEMENT = Refusal.network("the replicas' clocks
     return sorted[set.required() - 1];
   }
 
-/** Returns for how long {@code expiration} may have passed, if too few clocks confirm that; otherwise 0. */
-public long doubtMillis(Expiration expiration) {
-  return expiration.isPastAtMillis(reached()) && !expiration.isPastAtMillis(passed()) ? reached() - expiration.unixMillis() + 1 : 0;
-}
+  /**
+   * Returns for how long {@code expiration} may have passed, if too few clocks confirm that;
+   * otherwise 0.
+   */
+  public long doubtMillis(Expiration expiration) {
+    return expiration.isPastAtMillis(reached()) && !expiration.isPastAtMillis(passed())
+        ? reached() - expiration.unixMillis() + 1
+        : 0;
+  }
 
   /**
    * Returns whether one of the clocks seems to be wrong, so that further replies are worth a wait.

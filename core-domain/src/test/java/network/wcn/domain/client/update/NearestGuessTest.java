@@ -105,7 +105,6 @@ class NearestGuessTest {
     assertThat(update.condition().selection().fields()).contains(name(0));
   }
 
-
   /** A field that is both named and leading counts twice towards the size of a read. */
   @Test
   void aStepIsNotTooLargeBecauseOfWhatItUsedOnAGuess() {

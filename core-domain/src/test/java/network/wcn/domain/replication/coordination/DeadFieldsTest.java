@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.ALL;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.MAP;
@@ -8,6 +7,7 @@ import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.util.List;
 import java.util.Optional;

@@ -66,8 +66,8 @@ class LateRenewalTest {
     assertThat(existsForAtomicRead()).isFalse();
     delayed.finishWithRetries();
 
- assertThat(delayed.outcome()).isEqualTo(Outcome.CONFLICT);
- assertThat(existsForAtomicRead()).isFalse();
+    assertThat(delayed.outcome()).isEqualTo(Outcome.CONFLICT);
+    assertThat(existsForAtomicRead()).isFalse();
   }
 
   @Test

@@ -103,7 +103,7 @@ class ListCoordinationTest {
     replicas.incomplete.add(2);
     assertTrue(replicas.refusalOf(ALL).isNetwork());
     replicas.incomplete.clear();
- replicas.useCompatibleMode(2, 3, 4);
+    replicas.useCompatibleMode(2, 3, 4);
     assertEquals(Failures.unsupportedByReplicas("a listing"), replicas.refusalOf(ALL));
   }
 

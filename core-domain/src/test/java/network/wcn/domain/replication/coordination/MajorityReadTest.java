@@ -1,5 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import network.wcn.domain.operation.Refusal;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
@@ -16,6 +15,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
@@ -173,7 +173,9 @@ class MajorityReadTest {
     assertEquals(Map.of(), group.records(4));
   }
 
-  /** The reference shows a renewed value with the version of its TTL, which outranks later values. */
+  /**
+   * The reference shows a renewed value with the version of its TTL, which outranks later values.
+   */
   @Test
   void aRepairSpreadsTheVersionsThatOurReplicasKnow() {
     ReplicaGroup group = new ReplicaGroup();

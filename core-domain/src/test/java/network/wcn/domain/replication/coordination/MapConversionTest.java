@@ -1,25 +1,27 @@
 package network.wcn.domain.replication.coordination;
-import network.wcn.domain.draft.Wanted;
-import network.wcn.domain.record.Expiration;
-import org.junit.jupiter.params.ParameterizedClass;
-import network.wcn.domain.draft.KeyDraft;
-import org.junit.jupiter.params.ParameterizedTest;
-import network.wcn.domain.operation.Operation;
-import network.wcn.domain.record.MapHeader;
-import network.wcn.domain.maintenance.DiskBudget;
-import network.wcn.domain.record.MapTtl;
-import network.wcn.domain.operation.Answer;
-import org.junit.jupiter.api.Test;
-import network.wcn.domain.draft.MapDraft;
-import java.util.Map;
-import java.util.function.Consumer;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.Bytes;
-import org.junit.jupiter.params.provider.ValueSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.MapDraft;
+import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.maintenance.DiskBudget;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapHeader;
+import network.wcn.domain.record.MapTtl;
+import network.wcn.domain.record.StoredRecord;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each test runs on a small map, and on one that is too large for a single update. */
 @ParameterizedClass
@@ -146,7 +148,9 @@ class MapConversionTest {
     hash.fill(size, hasTtl ? ttl : Expiration.NEVER);
     hash.hset("f1", own);
     hash.storeNotes(ttl, hasFieldTtl ? Map.of("f1", own) : Map.of());
-    IntStream.range(0, 5).forEach(replica -> replicas.diskLevels.put(replica, DiskBudget.Level.DELETES_OF_STORED_VALUES));
+    IntStream.range(0, 5)
+        .forEach(
+            replica -> replicas.diskLevels.put(replica, DiskBudget.Level.DELETES_OF_STORED_VALUES));
 
     hash.convert();
     hash.update(MapDraft::delete);

@@ -1,6 +1,4 @@
 package network.wcn.domain.replication.coordination;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
@@ -27,6 +25,8 @@ import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MapReadCoordinationTest {
   private static final Operation.HCard HCARD =
@@ -236,7 +236,6 @@ class MapReadCoordinationTest {
 
     assertEquals(new Answer.Cardinality(5), group.answer());
   }
-
 
   @Test
   void aFieldThatAMissedDeletionPushedOffAPageOfTheReferenceIsNotSkipped() {

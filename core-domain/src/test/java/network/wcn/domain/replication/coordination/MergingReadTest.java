@@ -1,16 +1,16 @@
 package network.wcn.domain.replication.coordination;
-import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
-import static network.wcn.domain.replication.coordination.ReplicaGroup.renewed;
-import java.util.List;
 
 import static network.wcn.domain.replication.coordination.ReplicaGroup.found;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.renewed;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
@@ -103,7 +103,6 @@ class MergingReadTest {
 
     assertTrue(group.refusal().isNetwork());
   }
-
 
   @Test
   void anExpirationOnWhichReplicasDifferIsRepaired() {

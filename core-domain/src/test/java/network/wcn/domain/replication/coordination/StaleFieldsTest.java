@@ -1,18 +1,14 @@
 package network.wcn.domain.replication.coordination;
-import network.wcn.domain.draft.KeyDraft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Objects;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.Wanted;
-import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
-import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.replication.ReplicaRequest;
-import network.wcn.domain.replication.StorageResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,28 +32,26 @@ class StaleFieldsTest {
 
   @Test
   void anExpiredFieldStaysHiddenWhileOnlyOneReplicaHasTheNextHash() {
- KeyDraft next = hash.draft(Wanted.NOTHING, map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
+    KeyDraft next =
+        hash.draft(Wanted.NOTHING, map -> map.field("new").set(Bytes.empty(), Expiration.NEVER));
     replicas.isLost =
         ask ->
             ask.replica() != 1
                 && (ask.request() instanceof ReplicaRequest.Commit
                     || (ask.request() instanceof ReplicaRequest.Accept accept
                         && accept.completesQuorum()));
-    boolean _ =
-        hash.store(next);
+    boolean _ = hash.store(next);
     replicas.stop();
 
     assertThat(hash.hget("f1")).isEmpty();
   }
 
-
   @Test
   void aRepairDoesNotActOnTheTtlOfTheHash() {
     Operation.Get read = new Operation.Get(FIELD);
- var _ = replicas.run(read, context -> Coordinations.ofRepair(read, context));
+    var _ = replicas.run(read, context -> Coordinations.ofRepair(read, context));
 
     hash.compact();
     assertThat(replicas.stores.getFirst()).containsKey(FIELD);
   }
-
 }

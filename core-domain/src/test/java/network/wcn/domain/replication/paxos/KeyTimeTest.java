@@ -28,7 +28,6 @@ class KeyTimeTest {
     assertThat(timeOf(0, 40_000, 0)).isEqualTo(new KeyTime(NOW, NOW + 40_000));
   }
 
-
   @Test
   void aStepIsNotEarlierThanThePreviousOneUnlessTheClocksWereSetBack() {
     assertThat(timeOf(NOW + 900, 0, 0).nowMillis()).isEqualTo(NOW + 900);

@@ -1,28 +1,30 @@
 package network.wcn.domain.replication.paxos;
-import network.wcn.domain.record.MapKey;
-import network.wcn.domain.operation.Condition;
-import network.wcn.domain.operation.Turn;
-import network.wcn.domain.record.PayloadKind;
-import network.wcn.domain.record.Expiration;
-import network.wcn.domain.replication.ReplicaMetadata;
-import java.util.function.Function;
-import network.wcn.domain.operation.Operation;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import network.wcn.domain.operation.Answer;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.record.Retention;
-import network.wcn.domain.Bytes;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import static network.wcn.domain.replication.paxos.OneKey.KEY;
 import static network.wcn.domain.replication.paxos.OneKey.NOW;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
+import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.Retention;
+import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMetadata;
+import org.junit.jupiter.api.Test;
 
 class RecordUpdateTest {
   private static final long MICROS = NOW * 1_000_000;
@@ -34,7 +36,8 @@ class RecordUpdateTest {
 
   /** The request's ID is also its time, in microseconds from now. */
   private static Operation.Set write(long id) {
-    return new Operation.Set(KEY, Bytes.utf8("v"), Expiration.NEVER, new RecordVersion(MICROS + id));
+    return new Operation.Set(
+        KEY, Bytes.utf8("v"), Expiration.NEVER, new RecordVersion(MICROS + id));
   }
 
   @CanIgnoreReturnValue
@@ -125,7 +128,8 @@ class RecordUpdateTest {
   void theHashTellsTwoValuesOfOneVersionApart() {
     key.record = Optional.of(OLD);
     Function<String, Condition> was =
-        value -> new Condition(IS_OLD.version(), Optional.of(ReplicaMetadata.hash(Bytes.utf8(value))));
+        value ->
+            new Condition(IS_OLD.version(), Optional.of(ReplicaMetadata.hash(Bytes.utf8(value))));
 
     assertEquals(Answer.Decided.CONFLICT, set(1, was.apply("other")));
     assertEquals(Outcome.APPLIED, set(2, was.apply("old")).outcome());
@@ -177,7 +181,9 @@ class RecordUpdateTest {
     key.now = NOW + 9;
     RecordVersion afterExpiry = set(-100_000_000, Condition.ABSENT).version();
     Operation.Del delete = new Operation.Del(KEY, new RecordVersion(MICROS - 200_000_000));
-    key.decide(new RecordUpdate(new Operation.Conditional(delete, new Condition(afterExpiry, Optional.empty()), 1)));
+    key.decide(
+        new RecordUpdate(
+            new Operation.Conditional(delete, new Condition(afterExpiry, Optional.empty()), 1)));
     RecordVersion afterDeletion = set(-500_000_000, Condition.ABSENT).version();
     key.log = KeyLog.EMPTY;
     key.record = Optional.empty();

@@ -1,5 +1,4 @@
 package network.wcn.simulator.command;
-import network.wcn.simulator.workload.FinalReads;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +16,7 @@ import network.wcn.simulator.run.Hazard;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.spec.Call;
 import network.wcn.simulator.spec.HistoryCheck;
+import network.wcn.simulator.workload.FinalReads;
 import network.wcn.simulator.world.World;
 
 /**

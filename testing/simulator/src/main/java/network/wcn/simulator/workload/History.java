@@ -1,5 +1,4 @@
 package network.wcn.simulator.workload;
-import java.util.function.Predicate;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -7,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;

@@ -41,7 +41,6 @@ class GeneratedCommandsTest {
         /* hasFieldTtls= */ true,
         /* hasJavaClients= */ false,
         /* hasAbandonedWrites= */ false,
-        
         Generator.Ttls.draw(random),
         Template.ALL.stream()
             .filter(each -> each.type() == type || each.type() == KeyType.NONE)
@@ -64,9 +63,7 @@ class GeneratedCommandsTest {
       key.check();
       answered.addAll(gateway.answeredCommands);
     }
-    Gateway any =
-        application.open(
-            SimulatedChain.NAMESPACES.getFirst(),  _ -> {});
+    Gateway any = application.open(SimulatedChain.NAMESPACES.getFirst(), _ -> {});
     Replies.elements(any.connect().send(List.of("COMMAND", "LIST")))
         .forEach(name -> served.add(Replies.text(name).toUpperCase(Locale.ROOT)));
   }

@@ -1,5 +1,4 @@
 package network.wcn.app.db.service.request;
-import network.wcn.domain.identity.Namespace;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -14,6 +13,7 @@ import network.wcn.app.db.store.LastUse;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.api.StorageMethod;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.instance.OwnershipCheck;
 import network.wcn.domain.operation.Refusal;
