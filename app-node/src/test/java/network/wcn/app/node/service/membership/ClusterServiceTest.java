@@ -123,7 +123,8 @@ class ClusterServiceTest {
 
     link.call(ClusterMethod.GET_FEATURES, Bytes.utf8("null"), soon(), heard);
 
-    assertEquals("[\"placement\"]", heard.answer().toUtf8());
+    // Without the status of its database, it cannot tell that the copies are settled.
+    assertEquals("[\"placement\",\"unsettled\"]", heard.answer().toUtf8());
   }
 
   @Tag("cluster-api")
