@@ -10,6 +10,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapHeader;

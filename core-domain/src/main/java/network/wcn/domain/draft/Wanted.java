@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.MapKey;
 
 /**

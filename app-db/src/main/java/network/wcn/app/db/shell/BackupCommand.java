@@ -215,7 +215,7 @@ final class BackupCommand extends CommandGroup {
       consent.add(Restoration.Consent.DISCARD_DATABASE);
     }
     output.note(
-        "Warning: restored values older than 23 hours are removed if a majority of"
+        "Warning: restored values older than a day are removed if a majority of"
             + " intact replicas lacks them. Without such a majority, the whole backup is kept,"
             + " and deleted records may come back");
     String restored =

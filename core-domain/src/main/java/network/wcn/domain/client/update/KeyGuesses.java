@@ -4,6 +4,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.DraftRun;
+import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.KeySelection;

@@ -14,6 +14,7 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapHeader;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;

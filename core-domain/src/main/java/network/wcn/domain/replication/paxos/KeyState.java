@@ -7,6 +7,7 @@ import network.wcn.domain.record.MapState;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.MapSummary;
+import network.wcn.domain.replication.ReplicaMetadata;
 
 /**
  * What a proposer knows of a key once a quorum has promised.

@@ -11,7 +11,7 @@ final class CompareAndSetBugs {
           bug("aPromiseIsNotKept", 0, "KeyAcceptor", "promised.isAfter(accept.ballot())", "false"),
           bug(
               "oneBallotIsPromisedTwice",
-              0,
+              1,
               "KeyAcceptor",
               "request.ballot().isAfter(promised)",
               "!promised.isAfter(request.ballot())"),

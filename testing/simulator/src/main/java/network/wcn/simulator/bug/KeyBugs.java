@@ -14,7 +14,7 @@ final class KeyBugs {
       List.of(
           bug(
               "aPromiseForAKeyIsNotKept",
-              0,
+              2,
               "KeyAcceptor",
               "promised.isAfter(accept.ballot())",
               "false"),

@@ -477,7 +477,7 @@ public final class SeededBugs {
           bug("aMergedPageIsTooLong", 0, "MergedFields", "count > maxCount || ", ""),
           bug(
               "replicasOfTheReferenceAreNotRepaired",
-              0,
+              8,
               "MajorityRead",
               "isOutvoted(replica) && agreed",
               "false && agreed"),
