@@ -570,7 +570,7 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRebuilt",
-                  6,
+                  0,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")

@@ -104,8 +104,10 @@ public final class Mistakes {
 
   private void goBackToSnapshot() {
     SimulatedDirectory snapshot = operator.database.snapshot();
-    workWithout(secondHalf);
+    stopAndWork(secondHalf);
     replaceDirectory(snapshot);
+    // The second half gets no chance to catch up from the first.
+    secondHalf.forEach(other -> world.operator(other).database.restart());
     workWithout(firstHalf);
   }
 
@@ -202,12 +204,16 @@ public final class Mistakes {
   }
 
   /** Runs clients twice, with a pause after each run, while these databases are stopped. */
-  private void workWithout(List<Integer> stopped) {
+  private void stopAndWork(List<Integer> stopped) {
     stopped.forEach(other -> world.operator(other).database.crash());
     for (int times = 0; times < 2; times++) {
       workload.workFor(WORK_NANOS);
       advanceTime.accept(PAUSE_NANOS);
     }
+  }
+
+  private void workWithout(List<Integer> stopped) {
+    stopAndWork(stopped);
     stopped.forEach(other -> world.operator(other).database.restart());
     // Wait for their nodes to repeat the ownership checks.
     advanceTime.accept(2 * DatabaseInstance.CHECK_INTERVAL_MILLIS * World.MILLI);
