@@ -76,18 +76,6 @@ final class ReferenceDatabase {
   }
 
   /**
-   * Returns what a write does if a flush first merges it with the previous one alone. A late write
-   * then takes the version of a later TTL change, and replaces the value that it had lost to. This
-   * happens to the TTL changes whose version is a multiple of 7.
-   */
-  static StoredRecord afterFlush(Optional<StoredRecord> lateWrite, StoredRecord incoming) {
-    return lateWrite
-        .filter(_ -> incoming.isTtlChange() && incoming.header().version().micros() % 7 == 0)
-        .map(late -> merge(late, incoming))
-        .orElse(incoming);
-  }
-
-  /**
    * Returns what a bulk transfer merges. Every record without a value is a delete, whose day counts
    * from its arrival.
    */

@@ -561,6 +561,9 @@ public final class SimulatedDatabase {
     GcCutoff cutoff = gc.tick();
     long now = clock.unixSeconds();
     store.maps.onTime(now);
+    if (runsReference) {
+      store.flushAsReference();
+    }
     store.compact((_, record) ->
         runsReference ? ReferenceDatabase.compacted(record, now) : compacted(record, cutoff));
   }

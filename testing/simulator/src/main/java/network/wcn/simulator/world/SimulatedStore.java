@@ -54,10 +54,8 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   private final List<Write> unsynced = new ArrayList<>();
   private final BooleanSupplier runsReference;
 
-  /**
-   * In a database of the reference, each key's latest write if that has lost to the stored record.
-   */
-  private final Map<RecordKey, StoredRecord> lostWrites = new HashMap<>();
+  /** In a database of the reference, the unflushed writes that have lost to the stored record. */
+  private final Map<RecordKey, StoredRecord> lateWrites = new LinkedHashMap<>();
 
   Runnable whenPurgeIsListed = () -> {};
   private long sizeBytes;
@@ -117,15 +115,33 @@ public final class SimulatedStore implements RecordReader, MergeBatch.Stored<Rec
   }
 
   private void mergeAsReference(Write write) {
-    StoredRecord incoming =
-        ReferenceDatabase.afterFlush(
-            Optional.ofNullable(lostWrites.remove(write.key)), write.incoming);
     StoredRecord merged =
-        read(write.key).map(stored -> ReferenceDatabase.merge(stored, incoming)).orElse(incoming);
-    if (merged.header().version().isAfter(incoming.header().version())) {
-      lostWrites.put(write.key, incoming);
+        read(write.key)
+            .map(stored -> ReferenceDatabase.merge(stored, write.incoming))
+            .orElse(write.incoming);
+    StoredRecord late = lateWrites.remove(write.key);
+    if (late != null && write.incoming.isTtlChange()) {
+      lateWrites.put(write.key, ReferenceDatabase.merge(late, write.incoming));
+    } else if (merged.header().version().isAfter(write.incoming.header().version())) {
+      lateWrites.put(write.key, write.incoming);
     }
     put(write.key, Optional.of(merged));
+  }
+
+  /**
+   * Flushes as the reference may: it merges the latest writes with each other first. A late write
+   * then has the version of a later TTL change, and replaces the value that it had lost to.
+   */
+  void flushAsReference() {
+    lateWrites.forEach((key, late) -> {
+      if (!late.isTtlChange()
+          && readHeader(key)
+              .map(RecordHeader::version)
+              .equals(Optional.of(late.header().version()))) {
+        put(key, Optional.of(late));
+      }
+    });
+    lateWrites.clear();
   }
 
   private void scanVersions() {

@@ -77,19 +77,20 @@ class HistoryCheckTest {
   }
 
   @Test
-  void whatWasSeenToExpireStaysExpiredUnlessClocksDiffer() {
+  void whatWasSeenToExpireStaysExpiredUnlessClocksDifferInCompatibleMode() {
     List<Call> skewed =
         List.of(
             call(0, 1, "SET k a PX 100", "OK"),
             call(90, 110, "GET k", "(nil)"),
             onSlowClock("GET k", "a"));
 
-    assertThat(HistoryCheck.of(skewed, 0)).isPresent();
-    assertThat(HistoryCheck.of(skewed, 30)).isEmpty();
+    assertThat(HistoryCheck.of(skewed, 30)).isPresent();
+    assertThat(HistoryCheck.of(inCompatibleMode(skewed), 0)).isPresent();
+    assertThat(HistoryCheck.of(inCompatibleMode(skewed), 30)).isEmpty();
   }
 
   @Test
-  void aSlowClockMaySeeAnExpiredFieldAfterAnUpdateOfAnotherOne() {
+  void onlyInCompatibleModeMayASlowClockSeeAnExpiredFieldAfterAnUpdate() {
     List<Call> skewed =
         List.of(
             call(0, 1, "HSET k f a g b h c", "3"),
@@ -97,8 +98,9 @@ class HistoryCheckTest {
             call(90, 110, "HDEL k f g", "1"),
             onSlowClock("HGET k f", "a"));
 
-    assertThat(HistoryCheck.of(skewed, 0)).isPresent();
-    assertThat(HistoryCheck.of(skewed, 30)).isEmpty();
+    assertThat(HistoryCheck.of(skewed, 30)).isPresent();
+    assertThat(HistoryCheck.of(inCompatibleMode(skewed), 0)).isPresent();
+    assertThat(HistoryCheck.of(inCompatibleMode(skewed), 30)).isEmpty();
   }
 
   /** Returns a call at position 111, on a server whose clock may still show 90. */
@@ -134,5 +136,21 @@ class HistoryCheckTest {
         .isEqualTo(-1);
     assertThat(violationIn(write, call(Order.PAGED_READ, 6, 7, "HLEN k", Optional.of("1"))))
         .isEqualTo(1);
+  }
+
+  private static List<Call> inCompatibleMode(List<Call> calls) {
+    return calls.stream()
+        .map(call ->
+            new Call(
+                call.commands(),
+                call.replies(),
+                call.order(),
+                call.begin(),
+                call.end(),
+                call.earliestMillis(),
+                call.latestMillis(),
+                call.clockReadings(),
+                /* mayCapFieldTtls= */ true))
+        .toList();
   }
 }
