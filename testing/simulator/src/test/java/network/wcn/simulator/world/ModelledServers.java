@@ -35,7 +35,7 @@ final class ModelledServers implements ReferenceServers {
         new StorageReads(
             stores.get(database), PageLimits.DEFAULT, () -> MissingShards.NONE, () -> false);
     return switch (ReferenceDatabase.handle(
-        StorageRequest.ofClient(operation), reads, nowUnixSeconds)) {
+        StorageRequest.ofClient(operation), reads, nowUnixSeconds * 1_000)) {
       case ReplicaStep.Respond(StorageResponse.Succeeded(var answer, _)) -> Optional.of(answer);
       case ReplicaStep.Commit(_, var key, var record) -> {
         merge(database, key, record);
