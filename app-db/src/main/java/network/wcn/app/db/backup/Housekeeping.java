@@ -1,4 +1,5 @@
 package network.wcn.app.db.backup;
+import network.wcn.domain.replica.Loss;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -90,7 +91,20 @@ public final class Housekeeping implements AutoCloseable {
   }
 
   void backUpIfDue() {
-    backups.filter(Backups::isDue).ifPresent(known -> runUnlessBusy(() -> known.backUp(store)));
+    // A database that has started empty must not make the latest of its backups an empty one.
+    backups
+        .filter(Backups::isDue)
+        .filter(known -> !isEmptyStart() || known.backupDirectory().catalog().rows().isEmpty())
+        .ifPresent(known -> runUnlessBusy(() -> known.backUp(store)));
+  }
+
+  private boolean isEmptyStart() {
+    return store
+        .missing()
+        .replica()
+        .loss()
+        .filter(loss -> loss.cause() == Loss.Cause.EMPTY)
+        .isPresent();
   }
 
   void collectIfDue() {

@@ -1,5 +1,6 @@
 package network.wcn.app.network;
 
+import static network.wcn.harness.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -21,8 +22,14 @@ class LostDatabasesIT {
   @TempDir private Path directory;
 
   private void assertStoppedByLoss(MachineProcesses machines, String host) {
-    machines.awaitStatus(host + " has lost data");
-    Commands.Result status = Commands.wcn("network status --dir %s", directory);
+    // A replica reports the loss only while it has nothing left to copy.
+    Commands.Result status =
+        await()
+            .atMost(Duration.ofMinutes(5))
+            .pollInterval(Duration.ofMillis(500))
+            .until(
+                () -> Commands.wcn("network status --dir %s", directory),
+                result -> result.out().contains(host + " has lost data"));
     assertThat(status.status()).isEqualTo(ExitStatus.FAILED);
     assertThat(status.out()).contains("wcn-server db release");
     assertThat(machines.tryClient("get old").status()).isEqualTo(ExitStatus.FAILED);

@@ -1,4 +1,7 @@
 package network.wcn.app.server;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -203,7 +206,10 @@ final class MachineFolders {
 
   private ViewBackup genesis() {
     ContractSettings settings =
-        new ContractSettings(4096, COUNT, SettingsCodec.encode(NetworkSettings.DEFAULTS).extra());
+        ReleaseSettings.appliedTo(
+            new ContractSettings(
+                4096, COUNT, SettingsCodec.encode(NetworkSettings.DEFAULTS).extra()),
+            NetworkReleases.NONE.finalizing(ReleaseFence.OWN));
     Genesis genesis =
         new Genesis(
             TestAccount.OWNER.id(),
