@@ -139,7 +139,7 @@ class SavedReplicaTest {
 
   @Test
   void aRunningServerCarriesOutARequestedReleaseAndRemembersIt() throws IOException {
-    SavedReplica file = open();
+    SavedReplica _ = open();
     new ReleaseRequest(directory).make();
 
     tick();

@@ -141,7 +141,7 @@ final class ServerCommands {
 
   /** A request may repeat a name, so each entry is built once. */
   private static List<Reply> describeAll(List<String> names) {
-    Map<Command, Reply> entries = new IdentityHashMap<>();
+    IdentityHashMap<Command, Reply> entries = new IdentityHashMap<>();
     return names.stream()
         .map(name ->
             Commands.find(name)

@@ -114,7 +114,7 @@ record RecordCopy(
 
   /** Returns whether the replicas store the same, or look the same if one is of the reference. */
   boolean agreesWith(RecordCopy other) {
-    return isExact && other.isExact
+    return (isExact && other.isExact)
         ? header.equals(other.header) && mapHeader.equals(other.mapHeader) && hasValueOf(other)
         : looksLike(other);
   }

@@ -470,6 +470,7 @@ class KeyCoordinationTest {
     hash.replicas.stop(0, 1);
     hash.replicas.now += 20;
     assertThat(hash.hget("f0")).map(LiveRecord::expiration).contains(later);
-    assertThat(hash.replicas.stores.get(4).get(field).payload().toUtf8()).isEqualTo("v");
+    assertThat(Objects.requireNonNull(hash.replicas.stores.get(4).get(field)).payload().toUtf8())
+        .isEqualTo("v");
   }
 }

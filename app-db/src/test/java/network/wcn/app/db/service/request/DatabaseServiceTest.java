@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -71,7 +70,6 @@ import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class DatabaseServiceTest {
   private static final Bytes KEY = Bytes.utf8("key");
@@ -79,8 +77,6 @@ class DatabaseServiceTest {
   private static final Operation.Get GET = new Operation.Get(new RecordKey.Single(NAMESPACE, KEY));
   private static final Operation.Set SET =
       new Operation.Set(new RecordKey.Single(NAMESPACE, KEY), VALUE, IN_AN_HOUR, VERSION);
-
-  @TempDir private static Path directory;
 
   private final FakeRecordStore store = new FakeRecordStore(new FakeDisk(), Samples.CLOCK);
   private final PrometheusMetrics metrics = new PrometheusMetrics(Ticker.system());

@@ -72,7 +72,7 @@ public record RepairAdvice(JsonNode repair) {
     return peers()
         .filter(peer -> peer.path("state").asText().equals(OVERDUE))
         .map(peer ->
-            ("tombstone GC is waiting for %s, which costs about %d MB of disk space. Start that machine, or run wcn network replace or wcn network remove")
+            "tombstone GC is waiting for %s, which costs about %d MB of disk space. Start that machine, or run wcn network replace or wcn network remove"
                 .formatted(
                     nameOf(peer), Math.ceilDiv(repair.path("held_bytes").asLong(), 1_000_000)))
         .toList();

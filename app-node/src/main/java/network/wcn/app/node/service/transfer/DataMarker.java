@@ -2,6 +2,7 @@ package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import network.wcn.app.node.service.Timer;
@@ -45,7 +46,7 @@ public final class DataMarker {
   /** The data that was sent to set the mark, until it is known to have overwritten nothing. */
   private volatile Optional<Bytes> sent = Optional.empty();
 
-  private volatile int failures;
+  private final AtomicInteger failures = new AtomicInteger();
 
   /** Thrown to withdraw a call, because the entry has changed since it was read. */
   private static final class OutdatedEntryException extends RuntimeException {
@@ -74,7 +75,7 @@ public final class DataMarker {
   public void start(Timer timer) {
     Thread.startVirtualThread(() -> {
       check();
-      timer.after(BACKOFF.after(failures + 1), () -> start(timer));
+      timer.after(BACKOFF.after(failures.get() + 1), () -> start(timer));
     });
   }
 
@@ -85,11 +86,11 @@ public final class DataMarker {
         .ifPresent(slot -> {
           try {
             check(view, slot, dataIn(view).orElseThrow());
-            failures = 0;
+            failures.set(0);
           } catch (OutdatedEntryException _) {
             // The next view shows the new entry.
           } catch (ChainException | ContractRefusedException e) {
-            failures++;
+            failures.incrementAndGet();
             log.atWarn()
                 .addKeyValue("reason", e.getMessage())
                 .log("Could not record in the cluster view that this operator has data; retrying");
