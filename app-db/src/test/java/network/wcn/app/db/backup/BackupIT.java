@@ -193,6 +193,7 @@ class BackupIT extends BackupFixture {
   @Test
   void automatic() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
+      shop.store.missing().release();
       Backups backups = shop.backups();
       Housekeeping chores =
           new Housekeeping(

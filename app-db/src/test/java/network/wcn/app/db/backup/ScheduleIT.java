@@ -1,6 +1,7 @@
 package network.wcn.app.db.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -38,6 +39,7 @@ class ScheduleIT extends BackupFixture {
   private final AtomicLong nanos = new AtomicLong();
 
   private Housekeeping housekeeping(TestDatabase shop, Backups backups) {
+    shop.store.missing().release();
     return new Housekeeping(
         shop.store,
         Optional.of(backups),
@@ -177,6 +179,21 @@ class ScheduleIT extends BackupFixture {
 
       mayEnd.complete(null);
       backup.join();
+    }
+  }
+
+  @Test
+  void aDatabaseThatHasLostItsDataAddsNoBackupToTheGoodOnes() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      Housekeeping chores = housekeeping(shop, backups);
+      chores.backUpIfDue();
+
+      shop.store.missing().markIncomplete();
+
+      BackupException refusal =
+          assertThrows(BackupException.class, () -> backups.backUp(shop.store));
+      assertTrue(String.valueOf(refusal.getMessage()).contains("has lost data"));
     }
   }
 }
