@@ -1,4 +1,6 @@
 package network.wcn.domain.repair;
+import network.wcn.domain.release.ReleaseFence;
+import network.wcn.domain.release.NetworkReleases;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -35,6 +37,21 @@ public enum CatchUp {
     return reply instanceof RepairReply.Status status && !(isAgreed && status.isCaughtUp())
         ? RUNNING
         : ofFullRepair(reply, neighbours);
+  }
+
+  /**
+   * Like {@link #of}. Until this release is finalized, reports do not count: nodes of the previous
+   * one report each of their atomic updates, which this release does not store.
+   */
+  public static CatchUp of(
+      RepairReply reply,
+      Neighbours neighbours,
+      Optional<Moment> agreedAt,
+      Moment now,
+      NetworkReleases releases) {
+    return releases.isNative() && releases.canFinalize(ReleaseFence.OWN)
+        ? ofFullRepair(reply, neighbours)
+        : of(reply, neighbours, agreedAt, now);
   }
 
   /** Returns the state without regard to what other nodes have reported. */

@@ -1,4 +1,5 @@
 package network.wcn.domain.repair;
+import network.wcn.domain.operation.Answer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -46,10 +47,19 @@ public final class WriteWatch {
   public void onReply(int slot, Bytes key, ReplicaReply reply) {
     if (reply.isStored()) {
       isStoredAnywhere = true;
-    } else if (reply.vote().isEmpty()) { // A replica that has only voted gets the commit later.
+    } else if (reply.vote().isEmpty()
+        && !isOfPreviousRelease(reply)) { // A replica that has only voted gets the commit later.
       unreported.add(new Miss(slot, ShardId.of(key)));
     }
     report();
+  }
+
+  /**
+   * Such a replica takes a commit for a plain read. It catches up when it restarts to be upgraded,
+   * and reports would keep its status at "catching up" until then.
+   */
+  private static boolean isOfPreviousRelease(ReplicaReply reply) {
+    return reply.answer().orElse(null) instanceof Answer.Expires;
   }
 
   /** Notes that the client has its answer, which may be a failure. */

@@ -132,7 +132,8 @@ final class BallotRound {
   Result onReply(int replica, ReplicaReply reply) {
     Vote vote = reply.vote().orElse(null);
     if (vote == null) {
-      if (reply.answer().isPresent()) {
+      // In native mode that is a replica of the previous release, and another node may succeed.
+      if (reply.answer().isPresent() && !calls.context().releases().isNative()) {
         paxosCapableReplicas.remove(replica);
       }
       return onFailure(replica, reply);

@@ -304,7 +304,8 @@ public final class RepairService implements AutoCloseable {
     boolean isOutdated = reply instanceof RepairReply.Status && status().isEmpty();
     return driver
         .filter(activeDriver -> !isOutdated && activeDriver.neighbours().haveKeyspaceOf(view))
-        .map(activeDriver -> CatchUp.of(reply, activeDriver.neighbours(), agreement, now()))
+        .map(activeDriver ->
+            CatchUp.of(reply, activeDriver.neighbours(), agreement, now(), view.releases()))
         .orElse(CatchUp.RUNNING);
   }
 
