@@ -43,9 +43,15 @@ public record ReplicaHandler(
   /** Returns what to do for a message from a node. Does not read the store. */
   public ReplicaStep handle(StorageRequest message, long clockUnixMillis) {
     Optional<ReplicaRequest> request = ReplicaMessages.fromWire(message);
-    return request.isPresent()
-        ? handle(request.get(), clockUnixMillis)
-        : new ReplicaStep.Respond(StorageResponse.of(Refusal.Kind.DECLINED.refusal()));
+    if (request.isPresent()) {
+      return handle(request.get(), clockUnixMillis);
+    }
+    // With a trailer, it is an atomic step of the previous release. Another node may succeed.
+    return new ReplicaStep.Respond(
+        StorageResponse.of(
+            message.trailer().isPresent()
+                ? Refusal.network("the replica runs another release")
+                : Refusal.Kind.DECLINED.refusal()));
   }
 
   private ReplicaStep handle(ReplicaRequest request, long clockUnixMillis) {
