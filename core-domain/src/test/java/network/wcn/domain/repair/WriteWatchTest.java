@@ -41,12 +41,20 @@ class WriteWatchTest {
     watch.onAnswered();
     watch.onReply(1, KEY, TIMED_OUT);
     watch.onReply(2, KEY, new ReplicaReply.Answered(StorageResponse.of(Refusal.lowMemory())));
+
+    assertThat(reported).containsExactly(1, 2);
+  }
+
+  @Test
+  void aReplicaOfThePreviousReleaseThatIgnoresACommitIsNotReported() {
+    watch.onReply(0, KEY, new ReplicaReply.Answered(ReplicaMessages.COMMITTED));
+    watch.onAnswered();
     watch.onReply(
         3,
         KEY,
         new ReplicaReply.Answered(StorageResponse.of(new Answer.Expires(Optional.empty()))));
 
-    assertThat(reported).containsExactly(1, 2, 3);
+    assertThat(reported).isEmpty();
   }
 
   @Test
