@@ -1,9 +1,9 @@
 package network.wcn.domain.repair;
-import network.wcn.domain.release.ReleaseFence;
-import network.wcn.domain.release.NetworkReleases;
 
 import java.time.Duration;
 import java.util.Optional;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 
 /**
  * Whether a database has every write that was acknowledged.

@@ -1,10 +1,10 @@
 package network.wcn.domain.repair;
-import network.wcn.domain.operation.Answer;
 
 import java.util.ArrayList;
 import java.util.List;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 

@@ -1,5 +1,4 @@
 package network.wcn.app.db.backup;
-import network.wcn.domain.replica.Loss;
 
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +10,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.maintenance.GcPolicy;
+import network.wcn.domain.replica.Loss;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.thread.FatalErrors;
 import network.wcn.port.time.Deadline;

@@ -1,7 +1,4 @@
 package network.wcn.app.server;
-import network.wcn.domain.release.NetworkReleases;
-import network.wcn.domain.release.ReleaseFence;
-import network.wcn.wire.onchain.ReleaseSettings;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,12 +36,15 @@ import network.wcn.domain.membership.NetworkSettings;
 import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.OperatorEntry;
+import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.tck.cluster.TestAccount;
 import network.wcn.tck.process.CommandRun;
 import network.wcn.tck.process.TestPorts;
 import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.KeyspaceCalls;
 import network.wcn.wire.onchain.OperatorDataCodec;
+import network.wcn.wire.onchain.ReleaseSettings;
 import network.wcn.wire.onchain.SettingsCodec;
 
 /**
