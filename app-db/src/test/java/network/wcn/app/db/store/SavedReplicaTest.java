@@ -79,7 +79,7 @@ class SavedReplicaTest {
   }
 
   @Test
-  void theCauseOutlastsARestartAndAReopening() {
+  void theCauseSurvivesARestartAndAReopening() {
     copy(open(), ShardSet.ALL);
     open().distrust();
     Optional<Loss> loss = open().replica().loss();

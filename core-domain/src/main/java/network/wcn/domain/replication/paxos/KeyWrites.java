@@ -187,7 +187,7 @@ public final class KeyWrites {
   }
 
   /**
-   * A field's default TTL is kept in the header, which also has to outlast the fields' own TTLs.
+   * A field's default TTL is kept in the header, which must not end before the fields' own TTLs.
    */
   private Expiration toStore(RecordKey record, Expiration wanted) {
     if (!(record instanceof RecordKey.Field) || map.ttl().isEmpty()) {
