@@ -1,9 +1,11 @@
 package network.wcn.domain.reference;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -27,11 +29,20 @@ import network.wcn.domain.replication.coordination.RecordRead;
  * "Not found" is such a copy too.
  *
  * <p>No other rule is safe there. The reference drops tombstones early, and gives a stale value the
- * version of the next TTL change. While a shard moves, only its old replicas vote.
+ * version of the next TTL change.
+ *
+ * <p>While a shard moves, only its old replicas vote, because a joiner of the reference reports
+ * what it has not copied yet as not found. But the migration may have ended without this node
+ * knowing, and later writes reach only the new replicas. So a majority of those must have nothing
+ * newer.
  */
 class MajorityRead extends RecordRead {
   static final int READS = -1;
   static final int REPAIRS = -2;
+
+  private static final Comparator<RecordCopy> RANK =
+      Comparator.comparing(
+          copy -> copy.header().orElse(null), Comparator.nullsFirst(RecordHeader.RANK));
 
   final Map<Integer, RecordCopy> copies = new LinkedHashMap<>(8);
   private final MajorityQuorum set;
@@ -49,7 +60,7 @@ class MajorityRead extends RecordRead {
   @Override
   protected final void askFirst() {
     calls.askAll(
-        set.replicas(),
+        context.quorum().replicas(),
         READS,
         requestFor(new Operation.Get(read.recordKey()), Detail.FULL, Scope.ALL));
   }
@@ -59,12 +70,16 @@ class MajorityRead extends RecordRead {
     if (call.round() == REPAIRS) {
       return;
     }
-    RecordCopy.of(call.replica(), reply, Detail.FULL, context)
-        .ifPresentOrElse(copy -> copies.put(call.replica(), copy), () -> failures.add(reply));
+    Optional<RecordCopy> copy = RecordCopy.of(call.replica(), reply, Detail.FULL, context);
+    if (copy.isPresent()) {
+      copies.put(call.replica(), copy.get());
+    } else if (set.replicas().contains(call.replica())) {
+      failures.add(reply);
+    }
     if (winner.isPresent()) {
       repair(call.replica());
     } else {
-      winner = copyOfMajority();
+      winner = copyOfMajority().filter(this::isCurrent);
       if (winner.isPresent()) {
         copies.keySet().forEach(this::repair);
         onMajority(winner.get());
@@ -72,7 +87,7 @@ class MajorityRead extends RecordRead {
         refuse(failures.refusal());
       } else if (calls.outstanding(READS) == 0) {
         refuse(
-            failures.count() == 0
+            copies.size() == context.quorum().replicas().size()
                 ? Refusal.Kind.NO_MAJORITY.refusal()
                 : Refusal.network(
                     "the replicas differ, and too few have answered to find a majority"));
@@ -81,19 +96,23 @@ class MajorityRead extends RecordRead {
   }
 
   private Optional<RecordCopy> copyOfMajority() {
-    for (RecordCopy candidate : copies.values()) {
-      List<RecordCopy> alike = copies.values().stream().filter(candidate::looksLike).toList();
+    List<RecordCopy> votes =
+        set.replicas().stream().map(copies::get).filter(Objects::nonNull).toList();
+    for (RecordCopy candidate : votes) {
+      List<RecordCopy> alike = votes.stream().filter(candidate::looksLike).toList();
       if (alike.size() >= set.required()) {
         // A copy from the reference has the version of its TTL, and would outrank later values.
-        return alike.stream()
-            .max(
-                Comparator.comparing(RecordCopy::isExact)
-                    .thenComparing(
-                        copy -> copy.header().orElse(null),
-                        Comparator.nullsFirst(RecordHeader.RANK)));
+        return alike.stream().max(Comparator.comparing(RecordCopy::isExact).thenComparing(RANK));
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns whether no majority of the new replicas can have a later write than {@code agreed}. */
+  private boolean isCurrent(RecordCopy agreed) {
+    Map<Integer, RecordCopy> notLater = new HashMap<>(copies);
+    notLater.values().removeIf(copy -> !copy.looksLike(agreed) && RANK.compare(copy, agreed) > 0);
+    return context.quorum().isReachedBy(notLater.keySet());
   }
 
   void onMajority(RecordCopy agreed) {

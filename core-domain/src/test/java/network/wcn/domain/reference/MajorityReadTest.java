@@ -164,6 +164,41 @@ class MajorityReadTest {
   }
 
   @Test
+  void aNodeThatHasMissedTheEndOfAMigrationMissesNoLaterWrite() {
+    List<Operation> reads =
+        List.of(
+            new Operation.Get(single()),
+            new Operation.GetExp(single()),
+            new Operation.HCard(MAP),
+            new Operation.HScan(MAP, 9, Optional.empty()));
+    for (Operation read : reads) {
+      ReplicaGroup group = new ReplicaGroup();
+      group.replicas.useCompatibleMode();
+      group.store(single(), VALUE, 3, 4, 5);
+      group.store(field("f"), VALUE, 3, 4, 5);
+
+      group.begin(read, ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(1, 2, 3, 4, 5)));
+      group.settle();
+
+      assertEquals(Refusal.Kind.NO_MAJORITY, group.refusal().kind(), read.toString());
+    }
+  }
+
+  @Test
+  void joinersOfTheReferenceThatHaveCopiedNothingDoNotBlockARead() {
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(5, 6, 7);
+    group.store(single(), VALUE, 0, 1, 2, 3, 4);
+
+    group.begin(
+        new Operation.Get(single()),
+        ReplicaGroup.joint(List.of(0, 1, 2, 3, 4), List.of(0, 1, 5, 6, 7)));
+    group.settle();
+
+    assertEquals(FOUND, group.answer());
+  }
+
+  @Test
   void aStaleValueWithTheHighestVersionIsOutvoted() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0);

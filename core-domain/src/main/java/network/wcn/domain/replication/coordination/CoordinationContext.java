@@ -39,11 +39,6 @@ public record CoordinationContext(
     return nowUnixMillis / 1_000;
   }
 
-  /** Returns the quorum of a plain read. In compatible mode, a joiner has no vote. */
-  Quorum readQuorum() {
-    return isNative() ? quorum : quorum.primary();
-  }
-
   public CoordinationContext withOverload(boolean hasWaited) {
     return hasWaited == isOverloaded
         ? this

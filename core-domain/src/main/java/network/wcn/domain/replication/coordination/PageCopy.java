@@ -105,7 +105,7 @@ record PageCopy(long liveCount, Optional<MapPage> page, Optional<ReplicaMetadata
           alike.add(replica);
         }
       });
-      if (context.readQuorum().isReachedBy(alike)) {
+      if (context.quorum().isReachedBy(alike)) {
         agreed = Optional.of(candidate);
         if (candidate.page.isPresent()) {
           break;

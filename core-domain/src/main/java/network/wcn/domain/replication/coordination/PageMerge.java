@@ -73,7 +73,7 @@ final class PageMerge extends ParentCoordination {
     this.scan = scan;
     this.detail = detail;
     this.viewUnixMillis = viewUnixMillis;
-    this.quorum = context.readQuorum();
+    this.quorum = context.quorum();
     this.failures = new Failures(quorum.replicas().size());
   }
 

@@ -109,7 +109,7 @@ public final class RecordReadCoordination extends RecordRead {
 
   private void advance() {
     boolean isLastReply = copies.size() + failures.count() == replicas.size();
-    if (context.readQuorum().isReachedBy(copies.keySet())) {
+    if (context.quorum().isReachedBy(copies.keySet())) {
       answerIfPossible();
     } else if (!failures.isQuorumPossible()) {
       refuse(failures.refusal());

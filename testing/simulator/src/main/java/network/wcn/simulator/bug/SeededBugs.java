@@ -440,7 +440,7 @@ public final class SeededBugs {
               "twoEqualPagesAnswerAScan",
               0,
               "PageCopy",
-              "context.readQuorum().isReachedBy(alike)",
+              "context.quorum().isReachedBy(alike)",
               "alike.size() >= 2"),
           bug(
               "aCountOmitsItsFirstSegments",
