@@ -17,6 +17,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
+import network.wcn.domain.replication.admission.FutureVersions;
 import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.run.Conditions;
 import network.wcn.simulator.run.Guarantee;
@@ -82,6 +83,7 @@ public final class ClockSimulation {
   private final List<SimulatedClient> clients = new ArrayList<>();
   private final List<RecordKey> keys = new ArrayList<>();
   private final Map<RecordKey, Value> expected = new HashMap<>();
+  private final Map<RecordKey, Operation> lastWrites = new HashMap<>();
 
   /** The highest Unix time that the clocks showed while they were wrong. */
   private long wrongUntilSeconds;
@@ -198,7 +200,7 @@ public final class ClockSimulation {
       RecordKey key = keys.get(random.nextInt(keys.size()));
       sent.add(write(key));
       if (random.nextInt(3) == 0) {
-        var _ = runOnce(sent.get(random.nextInt(sent.size())));
+        replay(sent.get(random.nextInt(sent.size())));
       }
       var _ = read(key);
     }
@@ -206,6 +208,21 @@ public final class ClockSimulation {
     commands.runFor(2 * World.SECOND);
     crashed.restart();
     world.pass(10 * World.SECOND);
+  }
+
+  /**
+   * Sends an acknowledged write again, which must change nothing. Of two plain writes the higher
+   * version wins, so that does not hold for a TTL change after a plain set with a lower version.
+   */
+  private void replay(Operation write) {
+    boolean outranksLaterSet =
+        write instanceof Operation.SetExp change
+            && lastWrites.get(change.recordKey()) instanceof Operation.Set later
+            && change.version().isAfter(later.version())
+            && FutureVersions.isAhead(later.version(), world.clocks.unixSeconds());
+    if (!outranksLaterSet) {
+      var _ = runOnce(write);
+    }
   }
 
   /** Makes a random write, and returns it once it is acknowledged. */
@@ -246,6 +263,7 @@ public final class ClockSimulation {
         throw new SimulationException(Guarantee.MAJORITY_SERVES, write + " is still refused");
       }
     }
+    lastWrites.put(key, operation);
     switch (write) {
       case Operation.Set set -> expected.put(key, new Value(set.value(), expiration));
       case Operation.SetExp _ ->
