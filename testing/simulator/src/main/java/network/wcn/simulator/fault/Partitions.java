@@ -81,7 +81,9 @@ public final class Partitions {
         read,
         /* wasQueued= */ false,
         response -> {
-          if (response instanceof StorageResponse.Refused(Refusal refusal)) {
+          // In compatible mode, this refusal means that every replica has answered.
+          if (response instanceof StorageResponse.Refused(Refusal refusal)
+              && refusal.kind() != Refusal.Kind.NO_MAJORITY) {
             if (attempt == MAX_ATTEMPTS) {
               throw new SimulationException(
                   Guarantee.PARTITIONS_ARE_BYPASSED,
