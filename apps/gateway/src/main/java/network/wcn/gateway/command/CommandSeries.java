@@ -26,13 +26,16 @@ import network.wcn.wire.encryption.UnreadableValueException;
 /**
  * Runs consecutive commands of one connection in their order, without waiting for a disk sync after
  * each. Commands on one key become one atomic step. On a single machine, the steps of several keys
- * are sent together. Published messages become one batch. Not thread-safe.
+ * are sent together. Published messages become one batch, and reads of strings {@link OrderedGets}.
+ * Not thread-safe.
  */
 public final class CommandSeries {
   private static final int MIN_KEYS = 2;
 
   /** A larger reply ends the series, because only a command that runs alone charges its memory. */
   private static final int MAX_REPLY_BYTES = 16 << 10;
+
+  private final OrderedGets gets = new OrderedGets();
 
   /** Shrinks when a series ends early, because the reads for the later keys were wasted. */
   private int maxKeys = Integer.MAX_VALUE;
@@ -99,6 +102,9 @@ public final class CommandSeries {
               .takeWhile(work -> isPublication(work) && work.store().isSameAs(first))
               .count();
     }
+    if (OrderedGets.isGet(waiting.iterator().next())) {
+      return gets.lengthOf(waiting);
+    }
     int keyLimit = first.records().hasOneReplica() ? maxKeys : 1;
     SequencedSet<Bytes> keys = new LinkedHashSet<>();
     int count = 0;
@@ -142,6 +148,9 @@ public final class CommandSeries {
   public List<Reply> run(List<Action.Work> commands) {
     if (isPublication(commands.getFirst())) {
       return publish(commands);
+    }
+    if (OrderedGets.isGet(commands.getFirst())) {
+      return gets.run(commands, MAX_REPLY_BYTES);
     }
     List<Step> steps = new ArrayList<>();
     for (Action.Work work : commands) {
