@@ -27,7 +27,7 @@ public final class KeyGuesses {
   private static final int MAX_BYTES = 512;
 
   /** A value is empty if the key is in use, but its state is unknown or too large to keep. */
-  private final DirectMappedCache<MapKey, Optional<LoadedKey>> lastSeen;
+  private final LruCache<MapKey, Optional<LoadedKey>> lastSeen;
 
   private final ReplicaClockEstimate replicaClock = new ReplicaClockEstimate();
   private final GuessBackoff absentBackoff = new GuessBackoff();
@@ -36,7 +36,7 @@ public final class KeyGuesses {
 
   /** Creates a cache for at most {@code cacheSlots} keys. */
   public KeyGuesses(int cacheSlots) {
-    this.lastSeen = new DirectMappedCache<>(cacheSlots);
+    this.lastSeen = new LruCache<>(cacheSlots);
   }
 
   /**

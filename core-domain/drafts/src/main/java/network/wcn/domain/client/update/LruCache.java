@@ -1,52 +1,36 @@
 package network.wcn.domain.client.update;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.SequencedMap;
 
-/** A cache in which each key hashes to one slot, and evicts the key that was there. Thread-safe. */
-final class DirectMappedCache<K, V> {
-  private record Entry<K, V>(K key, V value) {}
+/** A cache that evicts the key which was stored least recently. Thread-safe. */
+final class LruCache<K, V> {
+  private final int maxKeys;
+  private final SequencedMap<K, V> values = new LinkedHashMap<>();
 
-  private final int slotCount;
-
-  @GuardedBy("this")
-  private final List<@Nullable Entry<K, V>> slots;
-
-  DirectMappedCache(int slotCount) {
-    if (slotCount < 1) {
-      throw new IllegalArgumentException("a cache needs at least one slot, got " + slotCount);
+  LruCache(int maxKeys) {
+    if (maxKeys < 1) {
+      throw new IllegalArgumentException("a cache needs room for a key, got " + maxKeys);
     }
-    this.slotCount = slotCount;
-    this.slots = new ArrayList<>(Collections.nCopies(slotCount, null));
+    this.maxKeys = maxKeys;
   }
 
-  Optional<V> find(K key) {
-    Entry<K, V> entry = entryAt(slotOf(key));
-    return entry != null && entry.key.equals(key) ? Optional.of(entry.value) : Optional.empty();
+  synchronized Optional<V> find(K key) {
+    return Optional.ofNullable(values.get(key));
   }
 
   /** Returns the value of the other key that {@link #put} would evict, if there is one. */
-  Optional<V> evictedBy(K key) {
-    Entry<K, V> entry = entryAt(slotOf(key));
-    return entry != null && !entry.key.equals(key) ? Optional.of(entry.value) : Optional.empty();
+  synchronized Optional<V> evictedBy(K key) {
+    return values.size() < maxKeys || values.containsKey(key)
+        ? Optional.empty()
+        : Optional.of(values.firstEntry().getValue());
   }
 
-  void put(K key, V value) {
-    int slot = slotOf(key);
-    synchronized (this) {
-      slots.set(slot, new Entry<>(key, value));
+  synchronized void put(K key, V value) {
+    values.putLast(key, value);
+    if (values.size() > maxKeys) {
+      values.pollFirstEntry();
     }
-  }
-
-  private int slotOf(K key) {
-    return Math.floorMod(key.hashCode(), slotCount);
-  }
-
-  private synchronized @Nullable Entry<K, V> entryAt(int slot) {
-    return slots.get(slot);
   }
 }

@@ -27,13 +27,13 @@ public final class RecordGuesses {
         new Seen(Optional.empty(), /* isTooLarge= */ false, /* acknowledgedId= */ 0);
   }
 
-  private final DirectMappedCache<RecordKey, Seen> lastSeen;
+  private final LruCache<RecordKey, Seen> lastSeen;
   private final GuessBackoff absentBackoff = new GuessBackoff();
   private final GuessBackoff unchangedBackoff = new GuessBackoff();
 
   /** Creates a cache for at most {@code cacheSlots} records. */
   public RecordGuesses(int cacheSlots) {
-    this.lastSeen = new DirectMappedCache<>(cacheSlots);
+    this.lastSeen = new LruCache<>(cacheSlots);
   }
 
   /**
