@@ -12,6 +12,7 @@ import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.StorageRequest;
@@ -28,7 +29,7 @@ import network.wcn.domain.replication.admission.RequestLimits;
  * <ul>
  *   <li>Refusals, so that transports and proxies can recognize them by their bytes.
  *   <li>Large messages, so that frame and memory limits see their exact size.
- *   <li>Paxos votes and key listings, whose size is not estimated.
+ *   <li>Key listings, whose size is not estimated.
  *   <li>Requests in verified namespaces, because decoding drops what signatures do not cover.
  * </ul>
  */
@@ -149,8 +150,12 @@ public final class StoragePayloads {
       case ReplicaMetadata.OfKey key -> key.view().sizeBytes();
       case ReplicaMetadata.OfFields found ->
           sizeOf(found.resumeAfter()) + sum(found.fields(), field -> field.name().size());
-      case ReplicaMetadata.Vote unused -> UNKNOWN_BYTES;
+      case ReplicaMetadata.Vote vote -> vote.promise().map(StoragePayloads::sizeOf).orElse(0L);
     };
+  }
+
+  private static long sizeOf(ReplicaMetadata.Promise promise) {
+    return sizeOf(promise.log()) + promise.view().map(KeyView::sizeBytes).orElse(0L);
   }
 
   private static long sizeOf(MapEntry entry) {

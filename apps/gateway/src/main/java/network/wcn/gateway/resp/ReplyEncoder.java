@@ -44,7 +44,7 @@ public final class ReplyEncoder {
     switch (reply) {
       case Reply.Status(String text) -> line('+', oneLine(text));
       case Reply.Failure(String text) -> line('-', oneLine(text));
-      case Reply.Int(long value) -> line(':', Long.toString(value));
+      case Reply.Int(long value) -> line(':', value);
       case Reply.Bulk(var value) -> sized('$', value.unsafeArray());
       case Reply.Verbatim(String text) when isResp3 -> sized('=', ("txt:" + text).getBytes(UTF_8));
       case Reply.Verbatim(String text) -> sized('$', text.getBytes(UTF_8));
@@ -92,6 +92,18 @@ public final class ReplyEncoder {
     add(LineText.encode(type + text + "\r\n"));
   }
 
+  private void line(char type, long number) {
+    String digits = Long.toString(number);
+    if (out != null) {
+      out.put((byte) type);
+      for (int i = 0; i < digits.length(); i++) {
+        out.put((byte) digits.charAt(i));
+      }
+    }
+    sizeBytes += 1L + digits.length();
+    add(LINE_END);
+  }
+
   private void add(byte[] part) {
     if (out != null) {
       out.put(part);
@@ -100,13 +112,13 @@ public final class ReplyEncoder {
   }
 
   private void sized(char type, byte[] content) {
-    line(type, Integer.toString(content.length));
+    line(type, content.length);
     add(content);
     add(LINE_END);
   }
 
   private void aggregate(char type, int count, List<Reply> elements) {
-    line(type, Integer.toString(count));
+    line(type, count);
     elements.forEach(this::write);
   }
 }
