@@ -81,7 +81,7 @@ record RedisServers(Workspace place, int basePort) {
     return new GoClientStore(place, machines.processes(), "redis", gateways);
   }
 
-  private int gatewayPort(int machine) {
+  int gatewayPort(int machine) {
     return basePort + GATEWAY_OFFSET + machine;
   }
 }

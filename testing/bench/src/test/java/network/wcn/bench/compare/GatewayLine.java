@@ -37,13 +37,23 @@ record GatewayLine(Socket socket, BufferedReader replies) implements AutoCloseab
           .write((String.join("\r\n", requests) + "\r\n").getBytes(StandardCharsets.US_ASCII));
       List<String> lines = new ArrayList<>();
       while (lines.size() < requests.size()) {
-        String line = replies.readLine();
-        lines.add(line.startsWith("$") && !line.equals("$-1") ? replies.readLine() : line);
+        lines.add(readReply());
       }
       return lines;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private String readReply() throws IOException {
+    String line = replies.readLine();
+    if (line.startsWith("*")) {
+      for (int left = Integer.parseInt(line.substring(1)); left > 0; left--) {
+        line = readReply();
+      }
+      return line;
+    }
+    return line.startsWith("$") && !line.equals("$-1") ? replies.readLine() : line;
   }
 
   @Override
