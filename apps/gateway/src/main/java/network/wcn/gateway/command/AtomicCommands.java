@@ -1,10 +1,13 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -118,6 +121,39 @@ final class AtomicCommands {
     } catch (KeyTooLargeException _) {
       return Optional.empty();
     }
+  }
+
+  /**
+   * Writes each key in a step of its own, and returns the results in order. A refusal says that
+   * nothing was changed, so beside a step that may have been applied it becomes a partial write.
+   */
+  static <K, T> List<T> writeEach(Store store, Collection<K> keys, Function<K, T> write) {
+    Queue<RuntimeException> failures = new ConcurrentLinkedQueue<>();
+    List<T> results =
+        store
+            .each(
+                keys,
+                key -> {
+                  try {
+                    return failures.isEmpty() ? Optional.of(write.apply(key)) : Optional.<T>empty();
+                  } catch (ErrorReplyException | KeyTooLargeException e) {
+                    failures.add(e);
+                    return Optional.<T>empty();
+                  }
+                })
+            .stream()
+            .flatMap(Optional::stream)
+            .toList();
+    if (failures.isEmpty()) {
+      return results;
+    }
+    boolean mayHaveWritten =
+        (!results.isEmpty() && !store.isInStep())
+            || failures.stream()
+                .anyMatch(e -> e instanceof ErrorReplyException error && error.isUnknownOutcome());
+    throw mayHaveWritten
+        ? ErrorReplyException.ofPartialWrite(failures.element())
+        : failures.element();
   }
 
   /** Checks the key's type, and returns its hash or set for reads in pages. */

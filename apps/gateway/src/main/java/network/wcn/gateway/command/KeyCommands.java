@@ -1,7 +1,9 @@
 package network.wcn.gateway.command;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import java.util.Collections;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
@@ -25,7 +27,10 @@ final class KeyCommands {
   private KeyCommands() {}
 
   static Reply del(Store store, Arguments arguments) {
-    return Reply.of(store.count(new LinkedHashSet<>(arguments.from(1)), key -> delete(store, key)));
+    List<Boolean> existed =
+        AtomicCommands.writeEach(
+            store, new LinkedHashSet<>(arguments.from(1)), key -> delete(store, key));
+    return Reply.of(Collections.frequency(existed, true));
   }
 
   /** Deletes a key, and returns whether it existed. */

@@ -167,7 +167,8 @@ final class StringCommands {
 
   static Reply mset(Store store, Arguments arguments) {
     var _ =
-        store.each(
+        AtomicCommands.writeEach(
+            store,
             arguments.pairs(1).entrySet(),
             pair ->
                 store.setString(
