@@ -15,6 +15,9 @@ import network.wcn.domain.record.MapKey;
  *     content
  * @param unixMillis the time that the update has assumed. The condition must hold both at that time
  *     and when the update is decided, so an update never overlooks that a record has expired
+ * @param isTimeEstimated whether the update counts a TTL from that time, and has not read it from
+ *     the replicas. The estimate is behind after a pause of the client's machine, and the TTL would
+ *     then end early
  * @param after an update that must have been applied. Only the single replica of a network can
  *     confirm that
  */
@@ -23,13 +26,20 @@ public record KeyCondition(
     long fingerprint,
     boolean includesVersions,
     long unixMillis,
+    boolean isTimeEstimated,
     Optional<Earlier> after) {
   /** An update of another key. */
   public record Earlier(MapKey key, UpdateId id) {}
 
   public KeyCondition(
       KeySelection selection, long fingerprint, boolean includesVersions, long unixMillis) {
-    this(selection, fingerprint, includesVersions, unixMillis, Optional.empty());
+    this(
+        selection,
+        fingerprint,
+        includesVersions,
+        unixMillis,
+        /* isTimeEstimated= */ false,
+        Optional.empty());
   }
 
   public KeyCondition {
@@ -55,6 +65,12 @@ public record KeyCondition(
   }
 
   public KeyCondition withAfter(Optional<Earlier> earlier) {
-    return new KeyCondition(selection, fingerprint, includesVersions, unixMillis, earlier);
+    return new KeyCondition(
+        selection, fingerprint, includesVersions, unixMillis, isTimeEstimated, earlier);
+  }
+
+  public KeyCondition withEstimatedTime() {
+    return new KeyCondition(
+        selection, fingerprint, includesVersions, unixMillis, /* isTimeEstimated= */ true, after);
   }
 }

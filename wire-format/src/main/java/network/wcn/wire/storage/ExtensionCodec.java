@@ -172,13 +172,16 @@ final class ExtensionCodec {
             .map(Operation.UpdateKey.class::cast);
     boolean replacesKey = update.filter(known -> known.change().replacesKey()).isPresent();
     Optional<KeyCondition.Earlier> after = update.flatMap(known -> known.condition().after());
+    boolean isTimeEstimated =
+        update.filter(known -> known.condition().isTimeEstimated()).isPresent();
     Trailer.UPDATE_HINTS.write(
         out,
         Optional.of(step.selection().hasStamp())
-            .filter(hasStamp -> hasStamp || replacesKey || after.isPresent()),
+            .filter(hasStamp -> hasStamp || replacesKey || isTimeEstimated || after.isPresent()),
         (body, hasStamp) -> {
           body.bool(hasStamp);
           body.bool(replacesKey);
+          body.bool(isTimeEstimated);
           body.option(
               after,
               (to, earlier) -> {
@@ -204,6 +207,7 @@ final class ExtensionCodec {
             condition.fingerprint(),
             condition.includesVersions(),
             condition.unixMillis(),
+            /* isTimeEstimated= */ in.bool(),
             in.option(rest ->
                 new KeyCondition.Earlier(
                     new MapKey(plain.namespace(), rest.bytes()), KeyCodec.readId(rest)))),

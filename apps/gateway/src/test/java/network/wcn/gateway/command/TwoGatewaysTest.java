@@ -14,8 +14,10 @@ import network.wcn.client.Records;
 import network.wcn.client.SkewedClients;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.gateway.request.ErrorReplyException;
 import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.Store;
@@ -122,6 +124,45 @@ class TwoGatewaysTest {
 
     assertEquals(Reply.of("new"), run(other, "GET k"));
     assertEquals(0, client.privateNamespace(key).hcard("k"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"SET lock a NX PX 5000", "SET lock a PX 5000"})
+  void aTtlDoesNotCountFromBeforeAPauseOfTheGateway(String request) {
+    try (WcnClient paused = SkewedClients.paused(network)) {
+      Store store = storeOf(paused);
+      var _ = run(store, "EXISTS lock");
+      network.advance(Duration.ofSeconds(6));
+
+      assertEquals(Reply.OK, run(store, request));
+    }
+
+    network.advance(Duration.ofMillis(4_900));
+    assertEquals(Reply.Nil.INSTANCE, run(other, "SET lock b NX"));
+  }
+
+  @Test
+  void aTtlDoesNotCountFromTheClockOfTheNearestReplica() {
+    boolean _ = one.records().nearest().key("other").read(draft -> draft.single().exists());
+    long before = client.routeCounts().coordinator();
+
+    assertEquals(Reply.OK, run(one, "SET lock a PX 5000"));
+
+    assertEquals(2, client.routeCounts().coordinator() - before, "a quorum tells the time first");
+  }
+
+  @Test
+  void anMsetThatIsRefusedInPartDoesNotSayThatNothingWasChanged() {
+    String tooLarge = "v".repeat(RequestLimits.MAX_RECORD_BYTES);
+    String small =
+        IntStream.range(0, 64).mapToObj(i -> "k" + i + " v").collect(Collectors.joining(" "));
+
+    ErrorReplyException failure =
+        assertThrows(
+            ErrorReplyException.class, () -> run(one, "MSET " + small + " large " + tooLarge));
+
+    assertThat(failure).hasMessageStartingWith("UNKNOWN a part of the write");
+    assertThrows(KeyTooLargeException.class, () -> run(one, "MSET large " + tooLarge));
   }
 
   @Test

@@ -6,6 +6,7 @@ import network.wcn.client.OperationException;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
 import network.wcn.domain.client.update.ClientTime;
+import network.wcn.domain.client.update.KeyGuesses;
 import network.wcn.domain.client.update.KeyLoad;
 import network.wcn.domain.client.update.LoadEffect;
 import network.wcn.domain.draft.KeyTooLargeException;
@@ -27,6 +28,7 @@ final class KeyLoader {
   private final NamespaceOperations operations;
   private final MapKey key;
   private final KeyLoad load;
+  private final KeyGuesses guesses;
   private final Ticker ticker;
   private final Deadline deadline;
   private int readCount;
@@ -35,6 +37,7 @@ final class KeyLoader {
     this.operations = operations;
     this.key = key;
     this.load = load;
+    this.guesses = queues.keyGuesses();
     this.ticker = queues.ticker();
     this.deadline = queues.newDeadline();
   }
@@ -87,7 +90,11 @@ final class KeyLoader {
       }
       throw e;
     }
-    return load.onRead(answer, sent, operations.now());
+    // A nearest read has the time of one replica, whose clock may be wrong.
+    if (!operations.readsNearest()) {
+      guesses.onSnapshot(answer.snapshot(), sent, operations.now());
+    }
+    return load.onRead(answer);
   }
 
   private boolean hasNote() {

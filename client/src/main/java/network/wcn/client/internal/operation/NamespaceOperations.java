@@ -119,6 +119,10 @@ public final class NamespaceOperations {
     return majority.orElse(this);
   }
 
+  boolean readsNearest() {
+    return majority.isPresent();
+  }
+
   /** See {@code Records.batch}; blocks. */
   public <T> T batch(Function<NamespaceOperations, T> calls) {
     CallQueue queue = new CallQueue(runner);
@@ -222,7 +226,7 @@ public final class NamespaceOperations {
     LoadEffect first = SharedReads.canShare(wanted) ? load.startShared() : load.start();
     DraftRun run = new KeyLoader(this, updates(), mapKey, load).runFrom(first).run();
     // One replica may have missed a step, so that its pages of a sorted set do not fit together.
-    return majority.isPresent()
+    return readsNearest()
             && run.outcomes().getFirst().failure().orElse(null) instanceof DamagedSortedSetException
         ? majority.get().readKey(key, wanted, function)
         : run;

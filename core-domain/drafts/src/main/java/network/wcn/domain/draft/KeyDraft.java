@@ -128,7 +128,7 @@ public final class KeyDraft {
     boolean isFirstUse = !isUsed;
     map().delete();
     single().set(value, expiration);
-    isBlind |= isFirstUse;
+    isBlind |= isFirstUse && singleEdit.orElse(null) instanceof KeyChange.Put;
   }
 
   /**
@@ -295,7 +295,7 @@ public final class KeyDraft {
     Optional<KeyChange.HeaderEdit> header = map.headerEdit();
     KeyChange change = new KeyChange(edits, header, replacesKey());
     return new Result(
-        condition,
+        reads.isGuess() && change.setsTtl() ? condition.withEstimatedTime() : condition,
         change,
         reads.after(
             single().current(),

@@ -77,6 +77,10 @@ final class ReadSet {
     return loaded.selection().key();
   }
 
+  boolean isGuess() {
+    return loaded.isGuess();
+  }
+
   long unixMillis() {
     return snapshot.unixMillis();
   }

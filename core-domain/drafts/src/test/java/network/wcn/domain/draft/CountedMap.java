@@ -59,7 +59,7 @@ final class CountedMap {
       LoadedKey loaded = read(wanted.selectionOf(KEY));
       reads++;
       rows += wanted.fields().size() + loaded.snapshot().leading().size();
-      next = load.onRead(loaded, NOW, NOW);
+      next = load.onRead(loaded);
     }
     DraftRun run = ((LoadEffect.Loaded) next).run();
     Optional<RuntimeException> failure = run.outcomes().getFirst().failure();

@@ -192,10 +192,9 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
     }
     KeyCondition condition = request.condition();
     KeySnapshot now = state.snapshotAt(state.nowMillis());
-    // The request's TTLs count from the time that it has assumed.
     boolean holds =
         condition.after().isEmpty()
-            && condition.unixMillis() <= state.time().reachedMillis() + ReplicaClocks.SKEW_MILLIS
+            && isAssumedTimeNear(state.time())
             && (request.change().replacesKey()
                 || (condition.holdsFor(now)
                     && condition.holdsFor(state.snapshotAt(condition.unixMillis()))));
@@ -212,6 +211,17 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
                 .toLog()
                 .afterConflict(request.id(), request.turn()),
             refused));
+  }
+
+  /**
+   * The request's TTLs count from the time that it has assumed. A time that it has read may be old,
+   * because the command had begun by then.
+   */
+  private boolean isAssumedTimeNear(KeyTime time) {
+    KeyCondition condition = request.condition();
+    return condition.unixMillis() <= time.reachedMillis() + ReplicaClocks.SKEW_MILLIS
+        && !(condition.isTimeEstimated()
+            && condition.unixMillis() < time.nowMillis() - ReplicaClocks.SKEW_MILLIS);
   }
 
   /**

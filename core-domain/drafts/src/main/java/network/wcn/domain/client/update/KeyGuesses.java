@@ -117,7 +117,7 @@ public final class KeyGuesses {
     return guess.isAbsent() ? absentBackoff : unchangedBackoff;
   }
 
-  /** Learns the replicas' time from a snapshot that this client has read. */
+  /** Learns the replicas' time from a snapshot of a quorum. */
   public void onSnapshot(KeySnapshot snapshot, ClientTime sent, ClientTime received) {
     replicaClock.onSnapshot(snapshot.unixMillis(), sent, received);
   }

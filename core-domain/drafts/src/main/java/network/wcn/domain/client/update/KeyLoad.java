@@ -99,9 +99,8 @@ public final class KeyLoad {
   }
 
   /** Takes the answer to a read of the key, and runs the steps on it. */
-  public LoadEffect onRead(LoadedKey answer, ClientTime sent, ClientTime received) {
+  public LoadEffect onRead(LoadedKey answer) {
     expect(State.READING_KEY);
-    guesses.onSnapshot(answer.snapshot(), sent, received);
     MapHeader header = answer.snapshot().header();
     if (needed.conversion()
         && (header.needsConversion(answer.snapshot().unixMillis())

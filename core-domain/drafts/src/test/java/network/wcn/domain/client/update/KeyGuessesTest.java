@@ -6,18 +6,24 @@ import static network.wcn.domain.client.update.Examples.ONE;
 import static network.wcn.domain.client.update.Examples.absent;
 import static network.wcn.domain.client.update.Examples.holding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.TimeToLive;
 import org.junit.jupiter.api.Test;
 
 class KeyGuessesTest {
@@ -36,6 +42,20 @@ class KeyGuessesTest {
 
   private void setSingle(Bytes value) {
     set(KeySelection.of(KEY).single(), value);
+  }
+
+  @Test
+  void aReplacementThatStoresNothingDoesNotFreeLaterStepsOfTheirCondition() {
+    KeyDraft draft =
+        new KeyDraft(
+            LoadedKey.guess(KEY, Optional.empty()).guessAt(5_000),
+            ValueCodec.PLAIN,
+            TimeToLive.UNLIMITED);
+
+    draft.replace(Bytes.utf8("expired"), new Expiration(1));
+    draft.single().set(Bytes.utf8("conditional"), Expiration.NEVER);
+
+    assertFalse(draft.replacesKey());
   }
 
   @Test

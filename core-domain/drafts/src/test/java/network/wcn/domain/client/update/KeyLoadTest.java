@@ -43,8 +43,7 @@ class KeyLoadTest {
   /** Answers a read of a map whose other fields stay unknown. */
   private static LoadEffect answer(KeyLoad load, LoadEffect effect) {
     Wanted wanted = assertInstanceOf(LoadEffect.Read.class, effect).wanted();
-    return load.onRead(
-        read(wanted, Optional.empty(), List.of(), /* isWholeMap= */ false), NOW, NOW);
+    return load.onRead(read(wanted, Optional.empty(), List.of(), /* isWholeMap= */ false));
   }
 
   @Test
@@ -63,7 +62,8 @@ class KeyLoadTest {
         read(Wanted.VALUES, Optional.of(holding(ONE)), List.of(), /* isWholeMap= */ true);
     load.start();
 
-    load.onRead(stored, NOW, NOW);
+    load.onRead(stored);
+    guesses.onSnapshot(stored.snapshot(), NOW, NOW);
 
     assertEquals(Optional.of(stored.guessAt(NOW.unixMillis())), guesses.guess(KEY, NOW));
   }
@@ -163,7 +163,7 @@ class KeyLoadTest {
             List.of(new MapEntry(Examples.name(0), Examples.holding(Examples.ONE))),
             true);
 
-    assertEquals(new LoadEffect.Read(wanted), load.onRead(torn, NOW, NOW));
+    assertEquals(new LoadEffect.Read(wanted), load.onRead(torn));
   }
 
   @Test

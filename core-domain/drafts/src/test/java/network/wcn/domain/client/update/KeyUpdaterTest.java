@@ -69,7 +69,8 @@ class KeyUpdaterTest {
   private UpdateEffect findAbsent(UpdateEffect effect) {
     KeyLoad load = loadIn(effect);
     Wanted wanted = assertInstanceOf(LoadEffect.Read.class, load.start()).wanted();
-    return updater.onLoaded((LoadEffect.Loaded) load.onRead(absent(wanted), NOW, NOW));
+    guesses.onSnapshot(absent(wanted).snapshot(), NOW, NOW);
+    return updater.onLoaded((LoadEffect.Loaded) load.onRead(absent(wanted)));
   }
 
   /** Makes an attempt without a guess, up to its write. */
