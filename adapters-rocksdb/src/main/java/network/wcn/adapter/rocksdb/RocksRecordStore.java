@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.FieldVisitor;
@@ -191,6 +192,15 @@ public final class RocksRecordStore implements CopyableStore {
 
   @Override
   public Optional<StoredRecord> readForUpdate(RecordKey key) {
+    return forUpdate(key, rowsForUpdate::readAndKeep);
+  }
+
+  @Override
+  public Optional<RecordHeader> readHeaderForUpdate(RecordKey key) {
+    return forUpdate(key, rowsForUpdate::readHeaderAndKeep);
+  }
+
+  private <T> T forUpdate(RecordKey key, Function<RowKey, T> read) {
     RowKey row = RowKey.of(key);
     return whileOpen(
         "reading a record",
@@ -198,7 +208,7 @@ public final class RocksRecordStore implements CopyableStore {
           writing.lock();
           try {
             rowsForUpdate.clearIfOld();
-            return rowsForUpdate.readAndKeep(row);
+            return read.apply(row);
           } finally {
             writing.unlock();
           }

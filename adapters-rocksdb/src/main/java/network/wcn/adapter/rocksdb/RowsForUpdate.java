@@ -22,8 +22,15 @@ final class RowsForUpdate implements MergeBatch.Stored<RowKey> {
 
   private static final int ROW_OVERHEAD_BYTES = 256;
 
+  /** A row, or its absence. Unless it is whole, its payload has been left out. */
+  private record Kept(Optional<StoredRecord> row, boolean isWhole) {
+    static Kept ofHeader(Optional<RecordHeader> header) {
+      return new Kept(header.map(StoredRecord::of), /* isWhole= */ header.isEmpty());
+    }
+  }
+
   private final MergeBatch.Stored<RowKey> rows;
-  private final SequencedMap<RowKey, Optional<StoredRecord>> kept = new LinkedHashMap<>();
+  private final SequencedMap<RowKey, Kept> kept = new LinkedHashMap<>();
   private long keptBytes;
   private volatile boolean isOld;
 
@@ -33,8 +40,15 @@ final class RowsForUpdate implements MergeBatch.Stored<RowKey> {
 
   Optional<StoredRecord> readAndKeep(RowKey key) {
     Optional<StoredRecord> row = read(key);
-    keep(key, row);
+    keep(key, new Kept(row, /* isWhole= */ true));
     return row;
+  }
+
+  Optional<RecordHeader> readHeaderAndKeep(RowKey key) {
+    Kept known = kept.get(key);
+    Kept found = known == null ? Kept.ofHeader(rows.readHeader(key)) : known;
+    keep(key, found);
+    return found.row.map(StoredRecord::header);
   }
 
   /**
@@ -53,13 +67,18 @@ final class RowsForUpdate implements MergeBatch.Stored<RowKey> {
 
   /** Notes a row of the next write. If that write fails, {@link #clear} has to follow. */
   void onWrite(RowKey key, StoredRecord row) {
-    if (isKept(key)) {
-      keep(key, Optional.of(row));
+    Kept old = kept.get(key);
+    if (old != null) {
+      keep(
+          key,
+          old.isWhole
+              ? new Kept(Optional.of(row), /* isWhole= */ true)
+              : Kept.ofHeader(Optional.of(row.header())));
     }
   }
 
-  private void keep(RowKey key, Optional<StoredRecord> row) {
-    Optional<StoredRecord> replaced = kept.putLast(key, row);
+  private void keep(RowKey key, Kept row) {
+    Kept replaced = kept.putLast(key, row);
     keptBytes += sizeOf(key, row) - (replaced == null ? 0 : sizeOf(key, replaced));
     while (keptBytes > MAX_BYTES) {
       var oldest = kept.pollFirstEntry();
@@ -67,8 +86,8 @@ final class RowsForUpdate implements MergeBatch.Stored<RowKey> {
     }
   }
 
-  private static long sizeOf(RowKey key, Optional<StoredRecord> row) {
-    long payloadBytes = row.isPresent() ? row.get().payload().size() : 0;
+  private static long sizeOf(RowKey key, Kept known) {
+    long payloadBytes = known.row.isPresent() ? known.row.get().payload().size() : 0;
     return payloadBytes + key.content().length + ROW_OVERHEAD_BYTES;
   }
 
@@ -83,13 +102,13 @@ final class RowsForUpdate implements MergeBatch.Stored<RowKey> {
 
   @Override
   public Optional<RecordHeader> readHeader(RowKey key) {
-    Optional<StoredRecord> row = kept.get(key);
-    return row == null ? rows.readHeader(key) : row.map(StoredRecord::header);
+    Kept known = kept.get(key);
+    return known == null ? rows.readHeader(key) : known.row.map(StoredRecord::header);
   }
 
   @Override
   public Optional<StoredRecord> read(RowKey key) {
-    Optional<StoredRecord> row = kept.get(key);
-    return row == null ? rows.read(key) : row;
+    Kept known = kept.get(key);
+    return known != null && known.isWhole ? known.row : rows.read(key);
   }
 }

@@ -65,6 +65,17 @@ class RowsForUpdateTest {
   }
 
   @Test
+  void aKeptHeaderSavesTheLookupOfAMergeButNeverStandsForTheValue() {
+    write(value(1, 8));
+    assertEquals(Optional.of(value(1, 8).header()), store.readHeaderForUpdate(KEY));
+    assertEquals(0, lookupsToWrite(value(2, 8)));
+
+    write(TTL_CHANGE);
+
+    assertEquals(Optional.of(value(2, 8).merge(TTL_CHANGE)), store.readForUpdate(KEY));
+  }
+
+  @Test
   void aMergeDoesNotRepeatTheLookupOfAnAbsentOrStoredRow() {
     assertEquals(Optional.empty(), store.readForUpdate(KEY));
     assertEquals(0, lookupsToWrite(value(1, 8)));

@@ -1,11 +1,10 @@
 package network.wcn.domain.handler;
 
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Function;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.StorageResponse;
@@ -18,9 +17,9 @@ record Renewal(RecordKey key, StoredRecord change) implements GuardedWrite {
   }
 
   @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
+  public Result decide(RecordReader stored) {
     return change
-        .completedBy(() -> stored.apply(key))
+        .completedBy(() -> stored.read(key))
         .filter(whole -> whole.header().payloadVersion().equals(change.header().payloadVersion()))
         .map(whole -> new Result(Map.of(key, whole), StorageResponse.of(Answer.Done.INSTANCE)))
         .orElseGet(

@@ -1,10 +1,8 @@
 package network.wcn.domain.replication;
 
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 
 /**
@@ -20,13 +18,7 @@ public interface GuardedWrite {
   long sizeBytes();
 
   /** Decides what to write. {@code stored} also returns tombstones and expired records. */
-  Result decide(Function<RecordKey, Optional<StoredRecord>> stored);
-
-  /** Decides as {@link #decide(Function)} does, for a write that also scans the store. */
-  default Result decide(
-      Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changedInBatch) {
-    return decide(stored);
-  }
+  Result decide(RecordReader stored);
 
   /** The records to merge, all in one batch, and the response to send afterwards. */
   record Result(Map<RecordKey, StoredRecord> incoming, StorageResponse response) {}

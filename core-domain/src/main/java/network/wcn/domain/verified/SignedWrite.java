@@ -2,11 +2,11 @@ package network.wcn.domain.verified;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -25,8 +25,12 @@ public record SignedWrite(RecordKey key, StoredRecord incoming) implements Guard
   }
 
   @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
-    Optional<StoredRecord> conflicting = stored.apply(key).filter(this::mergeLosesTtlChange);
+  public Result decide(RecordReader stored) {
+    return decide(stored.read(key));
+  }
+
+  Result decide(Optional<StoredRecord> stored) {
+    Optional<StoredRecord> conflicting = stored.filter(this::mergeLosesTtlChange);
     if (conflicting.isEmpty()) {
       return new Result(Map.of(key, incoming), SignatureCheck.STORED);
     }

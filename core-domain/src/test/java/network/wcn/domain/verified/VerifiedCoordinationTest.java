@@ -91,7 +91,7 @@ class VerifiedCoordinationTest {
       case Operation.Set set -> {
         GuardedWrite.Result result =
             new SignedWrite(set.recordKey(), set.incoming().orElseThrow())
-                .decide(key -> Optional.ofNullable(store.get(name(key))));
+                .decide(Optional.ofNullable(store.get(name(set.recordKey()))));
         result
             .incoming()
             .forEach((key, record) -> store.merge(name(key), record, StoredRecord::merge));

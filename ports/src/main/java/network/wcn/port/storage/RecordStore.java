@@ -3,6 +3,7 @@ package network.wcn.port.storage;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
@@ -45,6 +46,11 @@ public interface RecordStore extends RecordReader, AutoCloseable {
    */
   default Optional<StoredRecord> readForUpdate(RecordKey key) {
     return read(key);
+  }
+
+  /** Like {@link #readForUpdate}, without the payload. */
+  default Optional<RecordHeader> readHeaderForUpdate(RecordKey key) {
+    return readHeader(key);
   }
 
   /**

@@ -159,7 +159,7 @@ final class RecordedReplicas {
     }
 
     StorageResponse apply(GuardedWrite write) {
-      GuardedWrite.Result result = write.decide(this::read);
+      GuardedWrite.Result result = write.decide(this);
       result.incoming().forEach(this::merge);
       return result.response();
     }

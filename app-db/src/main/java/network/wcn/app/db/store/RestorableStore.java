@@ -124,6 +124,11 @@ public final class RestorableStore implements CopyableStore {
   }
 
   @Override
+  public Optional<RecordHeader> readHeaderForUpdate(RecordKey key) {
+    return gate.timed("a read", () -> files.current().readHeaderForUpdate(key));
+  }
+
+  @Override
   public Optional<RecordHeader> readHeader(RecordKey key) {
     return gate.timed("a read", () -> files.current().readHeader(key));
   }

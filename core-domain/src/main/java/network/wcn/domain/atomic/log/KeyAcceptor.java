@@ -3,8 +3,6 @@ package network.wcn.domain.atomic.log;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
@@ -56,16 +54,11 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
   }
 
   @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
-    return decide(stored, Set.of());
-  }
-
-  @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changed) {
+  public Result decide(RecordReader stored) {
     if (request instanceof ReplicaRequest.Commit commit) {
       return commit(commit.log(), stored);
     }
-    Optional<StoredRecord> state = stored.apply(KeyLog.stateKey(request.key()));
+    Optional<StoredRecord> state = stored.read(KeyLog.stateKey(request.key()));
     RecordVersion promised = promised(request.key(), state, stored);
     if (request instanceof ReplicaRequest.Accept accept) {
       return promised.isAfter(accept.ballot())
@@ -73,19 +66,13 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
           : accept(accept, stored);
     }
     return request.ballot().isAfter(promised)
-        ? promise(
-            (ReplicaRequest.Prepare) request,
-            state,
-            new BatchReader(database.records(), stored, changed))
+        ? promise((ReplicaRequest.Prepare) request, state, stored)
         : new Result(Map.of(), vote(promised, Optional.empty()));
   }
 
   /** Returns the highest ballot that has been promised or accepted, given the record of the log. */
-  static RecordVersion promised(
-      MapKey key,
-      Optional<StoredRecord> state,
-      Function<RecordKey, Optional<StoredRecord>> stored) {
-    return versionOf(state).max(versionOf(stored.apply(KeyLog.promiseKey(key))));
+  static RecordVersion promised(MapKey key, Optional<StoredRecord> state, RecordReader stored) {
+    return versionOf(state).max(versionOf(stored.read(KeyLog.promiseKey(key))));
   }
 
   private static RecordVersion versionOf(Optional<StoredRecord> record) {
@@ -130,8 +117,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
   /**
    * The vote of a replica that may have lost its promises does not count, so it chooses nothing.
    */
-  private Result accept(
-      ReplicaRequest.Accept accept, Function<RecordKey, Optional<StoredRecord>> stored) {
+  private Result accept(ReplicaRequest.Accept accept, RecordReader stored) {
     if (accept.completesQuorum() && database.isComplete(accept.key())) {
       Result committed = commit(accept.log(), stored);
       if (!committed.incoming().isEmpty()) {
@@ -146,7 +132,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
   /**
    * Stores the writes in one batch with their log, which lets readers check that none is missing.
    */
-  private Result commit(Bytes encodedLog, Function<RecordKey, Optional<StoredRecord>> stored) {
+  private Result commit(Bytes encodedLog, RecordReader stored) {
     Optional<KeyLog> log = KeyLogFormat.decode(request.key(), encodedLog);
     if (log.isEmpty()) {
       return new Result(Map.of(), StorageResponse.of(Refusal.invalid("the log is unreadable")));
@@ -161,14 +147,11 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
    * Returns the records that commit a log, or empty if it renews a value that this replica lacks.
    */
   static Optional<Map<RecordKey, StoredRecord>> commit(
-      MapKey key,
-      KeyLog log,
-      StoredRecord state,
-      Function<RecordKey, Optional<StoredRecord>> stored) {
+      MapKey key, KeyLog log, StoredRecord state, RecordReader stored) {
     Map<RecordKey, StoredRecord> incoming = new LinkedHashMap<>();
     for (Map.Entry<RecordKey, StoredRecord> write : log.writes().entrySet()) {
       Optional<StoredRecord> whole =
-          write.getValue().completedBy(() -> stored.apply(write.getKey()));
+          write.getValue().completedBy(() -> stored.read(write.getKey()));
       if (whole.isEmpty()) {
         return Optional.empty();
       }

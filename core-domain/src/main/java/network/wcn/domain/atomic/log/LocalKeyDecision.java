@@ -2,14 +2,11 @@ package network.wcn.domain.atomic.log;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -46,25 +43,19 @@ public record LocalKeyDecision(
   }
 
   @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
-    return decide(stored, Set.of());
-  }
-
-  @Override
-  public Result decide(Function<RecordKey, Optional<StoredRecord>> stored, Set<RecordKey> changed) {
-    RecordReader records = new BatchReader(database.records(), stored, changed);
+  public Result decide(RecordReader stored) {
     KeyStep step = stepOf(withoutAppliedPredecessor(stored));
     MapKey key = step.selection().key();
-    Optional<StoredRecord> state = stored.apply(KeyLog.stateKey(key));
+    Optional<StoredRecord> state = stored.read(KeyLog.stateKey(key));
     Optional<KeyLog> log =
         KeyLog.of(key, KeyLog.encodedIn(state), clockUnixMillis / 1_000)
             .filter(known ->
                 database.isComplete(key)
-                    && known.heldBy(records::readHeader) == LogStatus.Holds.ALL);
+                    && known.heldBy(stored::readHeader) == LogStatus.Holds.ALL);
     Optional<KeyStep.Proposal> proposal =
         log.flatMap(known ->
             new LocalKeySteps(
-                    records, clockUnixMillis, KeyAcceptor.MAX_DEAD_FIELDS, request.isNative())
+                    stored, clockUnixMillis, KeyAcceptor.MAX_DEAD_FIELDS, request.isNative())
                 .decide(step, known)
                 .filter(next ->
                     next.response().isPresent()
@@ -87,18 +78,17 @@ public record LocalKeyDecision(
   /**
    * Returns the operation, without the condition that an earlier update was applied if that holds.
    */
-  private Operation withoutAppliedPredecessor(Function<RecordKey, Optional<StoredRecord>> stored) {
+  private Operation withoutAppliedPredecessor(RecordReader stored) {
     return request.operation() instanceof Operation.UpdateKey update
             && update.condition().after().filter(earlier -> wasApplied(earlier, stored)).isPresent()
         ? update.with(update.condition().withAfter(Optional.empty()), update.change())
         : request.operation();
   }
 
-  private boolean wasApplied(
-      KeyCondition.Earlier earlier, Function<RecordKey, Optional<StoredRecord>> stored) {
+  private boolean wasApplied(KeyCondition.Earlier earlier, RecordReader stored) {
     return KeyLog.of(
             earlier.key(),
-            KeyLog.encodedIn(stored.apply(KeyLog.stateKey(earlier.key()))),
+            KeyLog.encodedIn(stored.read(KeyLog.stateKey(earlier.key()))),
             clockUnixMillis / 1_000)
         .flatMap(log -> log.earlierAnswer(earlier.id()))
         .filter(answer -> answer.outcome() == Answer.Decided.Outcome.APPLIED)

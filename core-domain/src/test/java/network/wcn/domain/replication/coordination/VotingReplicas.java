@@ -174,7 +174,7 @@ public final class VotingReplicas {
       case ReplicaStep.CommitGuarded(ReplicaRequest.Decide _, _) when declines ->
           StorageResponse.of(Refusal.Kind.DECLINED.refusal());
       case ReplicaStep.CommitGuarded(_, var write) ->
-          commit(replica, write.decide(handler.reads().records()::read));
+          commit(replica, write.decide(handler.reads().records()));
       case ReplicaStep.Commit(_, var key, var record) ->
           commit(replica, new GuardedWrite.Result(Map.of(key, record), WriteCoordination.DONE));
       case ReplicaStep.Read read ->

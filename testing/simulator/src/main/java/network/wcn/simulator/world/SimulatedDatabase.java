@@ -1,9 +1,7 @@
 package network.wcn.simulator.world;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -11,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.disk.DiskBudget;
+import network.wcn.domain.handler.BatchReader;
 import network.wcn.domain.handler.DiskAdmission;
 import network.wcn.domain.handler.ReplicaHandler;
 import network.wcn.domain.handler.ReplicaStep;
@@ -375,16 +374,13 @@ public final class SimulatedDatabase {
    * As in a real batch, a guarded write sees the guarded writes before it, but not the plain ones.
    */
   private void decideBatch() {
-    Map<RecordKey, StoredRecord> changed = new LinkedHashMap<>();
-    Function<RecordKey, Optional<StoredRecord>> stored =
-        key -> Optional.ofNullable(changed.get(key)).or(() -> store.read(key));
+    BatchReader stored = new BatchReader(handler.reads().records());
     for (Guarded guarded : undecided) {
-      GuardedWrite.Result result =
-          admission(stored).admit(guarded.write.decide(stored, changed.keySet()));
+      GuardedWrite.Result result = admission(stored::read).admit(guarded.write.decide(stored));
       result
           .incoming()
           .forEach((key, incoming) -> {
-            changed.put(key, stored.apply(key).map(incoming::merge).orElse(incoming));
+            stored.add(key, incoming);
             store.write(key, incoming);
           });
       waitingForSync.add(() -> guarded.answer.accept(result.response()));

@@ -9,10 +9,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import network.wcn.app.db.service.gc.EngineGcTime;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.disk.DiskBudget;
+import network.wcn.domain.handler.BatchReader;
 import network.wcn.domain.handler.DiskAdmission;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.FieldVisitor;
+import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
 import network.wcn.port.metrics.Metrics;
@@ -36,6 +42,7 @@ final class BatchCommit implements AutoCloseable {
   private final Metrics.Summary batchSizes;
   private final Ticker ticker;
   private final Responder responder = new Responder();
+  private final ForUpdate forUpdate = new ForUpdate();
 
   BatchCommit(
       RecordStore store,
@@ -67,7 +74,7 @@ final class BatchCommit implements AutoCloseable {
   private void commit(List<PendingWrite> batch, DiskBudget.Level level) {
     List<PendingWrite> accepted = new ArrayList<>(batch.size());
     List<Merge> merges = new ArrayList<>(batch.size());
-    Map<RecordKey, StoredRecord> decided = new HashMap<>();
+    BatchReader records = new BatchReader(forUpdate);
     for (PendingWrite pending : batch) {
       if (pending.deadline().hasPassed(ticker)) {
         pending.refuse(Refusal.network("the deadline passed before the write began"));
@@ -76,10 +83,11 @@ final class BatchCommit implements AutoCloseable {
           accepted.add(
               pending.guarded() == null
                   ? admit(pending, level)
-                  : decide(pending, pending.guarded(), level, decided));
+                  : decide(pending, pending.guarded(), level, records));
         } catch (RuntimeException failure) {
           pending.refuse(StoreRefusals.log("A read", failure));
         }
+        forUpdate.read.clear();
       }
     }
     accepted.forEach(pending -> merges.addAll(pending.merges()));
@@ -121,32 +129,23 @@ final class BatchCommit implements AutoCloseable {
     return pending.resolvedTo(admitted, outcome);
   }
 
-  /**
-   * Evaluates a guarded write against the stored records, and returns it as plain merges.
-   *
-   * @param decided what earlier guarded writes of this batch write. It is merged with a stored
-   *     record only if a later write reads that record
-   */
+  /** Evaluates a guarded write against the stored records, and returns it as plain merges. */
   private PendingWrite decide(
       PendingWrite pending,
       PendingWrite.Guarded guarded,
       DiskBudget.Level level,
-      Map<RecordKey, StoredRecord> decided) {
-    // Only changed records stay in memory until the end of the batch.
-    Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
-    Function<RecordKey, Optional<StoredRecord>> lookUp = key -> readWith(decided, key);
-    Function<RecordKey, Optional<StoredRecord>> stored = key -> read.computeIfAbsent(key, lookUp);
-    GuardedWrite.Result requested = guarded.write().decide(stored, decided.keySet());
+      BatchReader records) {
+    GuardedWrite.Result requested = guarded.write().decide(records);
     requested.incoming().values().forEach(this::confirmClock);
     GuardedWrite.Result result =
         level == DiskBudget.Level.ALL_WRITES
             ? requested
-            : new DiskAdmission(level, stored).admit(requested);
+            : new DiskAdmission(level, records::read).admit(requested);
     List<Merge> merges = new ArrayList<>(result.incoming().size());
     result
         .incoming()
         .forEach((key, incoming) -> {
-          decided.merge(key, incoming, StoredRecord::merge);
+          records.add(key, incoming);
           merges.add(new Merge(key, incoming));
         });
     return pending.resolvedTo(
@@ -156,10 +155,25 @@ final class BatchCommit implements AutoCloseable {
                 pending::refuse, () -> guarded.answer().accept(result.response())));
   }
 
-  private Optional<StoredRecord> readWith(Map<RecordKey, StoredRecord> decided, RecordKey key) {
-    Optional<StoredRecord> stored = store.readForUpdate(key);
-    StoredRecord incoming = decided.get(key);
-    return incoming == null ? stored : Optional.of(stored.map(incoming::merge).orElse(incoming));
+  /** Reads records that this batch may change, so that the engine looks each up only once. */
+  private final class ForUpdate implements RecordReader {
+    /** What the current write has read. Only changed records stay until the end of the batch. */
+    private final Map<RecordKey, Optional<StoredRecord>> read = new HashMap<>();
+
+    @Override
+    public Optional<StoredRecord> read(RecordKey key) {
+      return read.computeIfAbsent(key, store::readForUpdate);
+    }
+
+    @Override
+    public Optional<RecordHeader> readHeader(RecordKey key) {
+      return store.readHeaderForUpdate(key);
+    }
+
+    @Override
+    public void visitMap(MapKey map, Optional<Bytes> after, FieldVisitor visitor) {
+      store.visitMap(map, after, visitor);
+    }
   }
 
   /**

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import network.wcn.app.db.service.Samples;
 import network.wcn.app.db.service.gc.EngineGcTime;
@@ -14,6 +13,7 @@ import network.wcn.domain.disk.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
@@ -59,8 +59,8 @@ class BatchCommitTest {
     }
 
     @Override
-    public Result decide(Function<RecordKey, Optional<StoredRecord>> stored) {
-      seen = reads.stream().map(stored).toList();
+    public Result decide(RecordReader stored) {
+      seen = reads.stream().map(stored::read).toList();
       return new Result(writes, StorageResponse.of(Answer.Done.INSTANCE));
     }
 

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import network.wcn.app.db.service.GatedStore;
 import network.wcn.app.db.service.Samples;
@@ -22,6 +21,7 @@ import network.wcn.domain.disk.DiskBudget;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordReader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.GuardedWrite;
@@ -457,9 +457,9 @@ class GroupCommitterTest {
           }
 
           @Override
-          public Result decide(Function<RecordKey, Optional<StoredRecord>> records) {
+          public Result decide(RecordReader records) {
             return new Result(
-                records.apply(merge.key()).isEmpty()
+                records.read(merge.key()).isEmpty()
                     ? Map.of(merge.key(), merge.incoming())
                     : Map.of(),
                 StorageResponse.of(Answer.Done.INSTANCE));

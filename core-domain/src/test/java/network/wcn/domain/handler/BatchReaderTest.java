@@ -1,12 +1,10 @@
-package network.wcn.domain.atomic.log;
+package network.wcn.domain.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
@@ -33,7 +31,7 @@ class BatchReaderTest {
   private static final class Stored implements RecordReader {
     @Override
     public Optional<StoredRecord> read(RecordKey key) {
-      throw new AssertionError(key);
+      return Optional.empty();
     }
 
     @Override
@@ -53,20 +51,20 @@ class BatchReaderTest {
   @ParameterizedTest
   @CsvSource({"9, a=new b=old c=new d=new e=new", "3, a=new b=old c=new", "2, a=new b=old"})
   void changedFieldsAppearInOrderUntilTheVisitorStops(int limit, String expected) {
-    Set<RecordKey> changed =
-        Stream.of("a", "c", "d", "e")
-            .map(name -> MAP.field(Bytes.utf8(name)))
-            .collect(Collectors.toSet());
+    BatchReader batch = new BatchReader(new Stored());
+    Stream.of("e", "c", "d", "a")
+        .forEach(name -> batch.add(MAP.field(Bytes.utf8(name)), value("new")));
+    batch.add(
+        new MapKey(Namespace.SHARED, Bytes.utf8("other")).field(Bytes.utf8("b")), value("new"));
     List<String> seen = new ArrayList<>();
 
-    new BatchReader(new Stored(), _ -> Optional.of(value("new")), changed)
-        .visitMap(
-            MAP,
-            Optional.empty(),
-            (name, _, _, payload) -> {
-              seen.add(name.toUtf8() + "=" + payload.get().toUtf8());
-              return seen.size() < limit;
-            });
+    batch.visitMap(
+        MAP,
+        Optional.empty(),
+        (name, _, _, payload) -> {
+          seen.add(name.toUtf8() + "=" + payload.get().toUtf8());
+          return seen.size() < limit;
+        });
 
     assertEquals(expected, String.join(" ", seen));
   }
