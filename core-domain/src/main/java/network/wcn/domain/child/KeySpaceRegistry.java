@@ -43,7 +43,9 @@ public record KeySpaceRegistry(List<Entry> entries) {
   // No client can open these addresses.
   private static final Bytes CLOSED = Bytes.of((byte) 0);
   private static final Bytes BEING_REMOVED = Bytes.of((byte) 1);
-  private static final Bytes RESTORED = Bytes.of((byte) 2);
+
+  /** Precedes a withheld address. It is as long as a nonce, so no sealed address starts with it. */
+  private static final Bytes RESTORED = Bytes.fromHex("02".repeat(12));
 
   /** Longer than a node works on one operation. */
   private static final Duration MAX_OPERATION_TIME = Duration.ofSeconds(10);
@@ -52,8 +54,8 @@ public record KeySpaceRegistry(List<Entry> entries) {
    * One namespace of the key space {@code name}.
    *
    * @param sealedAddress how to reach the key space, encrypted with the parent's cluster key; empty
-   *     while the namespace is read-only, and a single byte while it is closed, restored or being
-   *     removed
+   *     while the namespace is read-only, a single byte while it is closed or being removed, and
+   *     behind a prefix after a restore
    */
   public record Entry(String name, Namespace namespace, Bytes sealedAddress) {
     public Entry {
@@ -72,7 +74,17 @@ public record KeySpaceRegistry(List<Entry> entries) {
 
     /** Returns whether the owner has not decided on this entry since the parent was restored. */
     public boolean isRestored() {
-      return sealedAddress.equals(RESTORED);
+      return sealedAddress.startsWith(RESTORED);
+    }
+
+    /**
+     * Returns the sealed address, even if a restore withholds it from clients. The key space may
+     * still be running there.
+     */
+    public Bytes lastAddress() {
+      return isRestored()
+          ? sealedAddress.slice(RESTORED.size(), sealedAddress.size())
+          : sealedAddress;
     }
 
     public boolean isBeingRemoved() {
@@ -189,7 +201,13 @@ public record KeySpaceRegistry(List<Entry> entries) {
    * namespaces stay as they are, because the parent has their records.
    */
   public KeySpaceRegistry restored() {
-    return replacingAddresses(entry -> !entry.isBeingRemoved() && !entry.isReadOnly(), RESTORED);
+    return new KeySpaceRegistry(
+        entries.stream()
+            .map(entry ->
+                entry.isBeingRemoved() || entry.isReadOnly()
+                    ? entry
+                    : new Entry(entry.name, entry.namespace, RESTORED.concat(entry.lastAddress())))
+            .toList());
   }
 
   /** Cancels the registration of {@code namespace}, unless clients may have got an address. */

@@ -79,4 +79,14 @@ class KeySpaceRegistryTest {
   void aNamespaceWhoseWritesWereNotStoppedGetsNoAddress() {
     assertEquals(pending, pending.withAddress("eu", OTHER, ADDRESS));
   }
+
+  @Test
+  void aRestoreWithholdsTheAddressButRemembersIt() {
+    KeySpaceRegistry restored = pending.withAddress("eu", SHOP, ADDRESS).restored();
+    KeySpaceRegistry.Entry entry = restored.find(SHOP).orElseThrow();
+
+    assertTrue(entry.isPending());
+    assertEquals(ADDRESS, entry.lastAddress());
+    assertEquals(restored, restored.restored());
+  }
 }

@@ -112,7 +112,7 @@ public record KeySpaceEditor(
     int _ = awaitNodesOrWarn(current, parentKey);
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(current.settings()).entries();
     for (KeySpaceRegistry.Entry entry : entries) {
-      if (KeySpaceAddress.open(entry.sealedAddress(), parentKey)
+      if (KeySpaceAddress.open(entry.lastAddress(), parentKey)
           .filter(address -> !address.followsParent())
           .isPresent()) {
         throw new CommandException(

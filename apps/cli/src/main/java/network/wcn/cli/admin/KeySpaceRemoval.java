@@ -44,7 +44,7 @@ public record KeySpaceRemoval(KeySpaceEditor parent) {
       String name, List<KeySpaceRegistry.Entry> entries, ClusterKey parentKey) {
     List<String> nodes =
         entries.stream()
-            .flatMap(entry -> KeySpaceAddress.open(entry.sealedAddress(), parentKey).stream())
+            .flatMap(entry -> KeySpaceAddress.open(entry.lastAddress(), parentKey).stream())
             .filter(address -> !address.followsParent())
             .flatMap(address -> address.nodes().stream())
             .distinct()

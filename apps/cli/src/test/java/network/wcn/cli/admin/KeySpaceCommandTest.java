@@ -145,6 +145,21 @@ class KeySpaceCommandTest {
   }
 
   @Test
+  void aRestoreDoesNotHideThatAKeySpaceIgnoresItsParent() {
+    unlistNodes();
+    try (ProbedNode child = new ProbedNode(network::view)) {
+      Bytes address =
+          new KeySpaceAddress(ContractFixture.KEY, List.of(KnownView.nameOf(child.endpoint())))
+              .seal(ContractFixture.KEY);
+      edit(_ -> REGISTERED.withAddress("eu", Namespace.SHARED, address).restored().restored());
+
+      assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
+          .hasMessageContaining("can still use the key space eu");
+      assertThatThrownBy(() -> remove(_ -> {})).hasMessageContaining("keep acknowledging writes");
+    }
+  }
+
+  @Test
   void aChildAcceptsANamespaceOfOneParentAtATime(@TempDir Path directory) throws IOException {
     String accept =
         "admin key-space accept eu --yes --namespace " + Namespace.SHARED + " --network ";

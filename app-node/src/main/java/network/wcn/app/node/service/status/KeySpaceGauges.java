@@ -81,7 +81,7 @@ public final class KeySpaceGauges {
         "wcn_node_key_space_unenforced_namespaces",
         next,
         entry ->
-            KeySpaceAddress.open(entry.sealedAddress(), clusterKey)
+            KeySpaceAddress.open(entry.lastAddress(), clusterKey)
                 .filter(address -> !address.followsParent())
                 .isPresent());
     export(next, Map.of());
