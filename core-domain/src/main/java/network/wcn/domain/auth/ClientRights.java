@@ -8,6 +8,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.usage.Quotas;
 
 /**
  * Decides what a client may do at one node. Rights are per namespace, never per shard.
@@ -25,7 +26,8 @@ import network.wcn.domain.operation.Refusal;
  * counts.
  *
  * <p>A token only proves that a client has a namespace's key. It never admits a peer that is not a
- * client.
+ * client. A private network names the clients that own a namespace. Once all of them are revoked,
+ * nobody may use it, so a leaked key is of no use with another client's identity.
  *
  * <p>A client never copies shards. Rights are checked on every operation, so a revocation also
  * affects open connections.
@@ -68,7 +70,8 @@ public final class ClientRights {
       Namespace namespace,
       Map<Namespace, TokenClaims> tokensByNamespace,
       long nowUnixSeconds) {
-    if (KeySpaces.of(view).parents().find(namespace).isPresent()) {
+    if (KeySpaces.of(view).parents().find(namespace).isPresent()
+        || Quotas.isRevoked(view, namespace)) {
       return false;
     }
     return view.mayUse(client, namespace)
@@ -107,8 +110,12 @@ public final class ClientRights {
     if (refusal.isPresent()) {
       return refusal;
     }
+    ClusterView parent = lease.view().orElseThrow();
+    if (Quotas.isRevoked(parent, namespace)) {
+      return Optional.of(Refusal.unauthorized());
+    }
     boolean mayUse =
-        lease.view().orElseThrow().mayUse(client, namespace)
+        parent.mayUse(client, namespace)
             || (lease.listsClient(client)
                 && isOpenTo(view, client, namespace, tokensByNamespace, nowUnixSeconds));
     return mayUse ? Optional.empty() : Optional.of(Refusal.unauthorized());

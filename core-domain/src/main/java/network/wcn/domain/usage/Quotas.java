@@ -13,6 +13,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.ToLongFunction;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.AddedSetting;
+import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Refusal;
 
 /**
@@ -27,12 +29,12 @@ import network.wcn.domain.operation.Refusal;
  *
  * @see "docs/operate/usage.md"
  */
-public final class Quotas {
+public final class Quotas implements AddedSetting {
   public static final Quotas NONE = new Quotas(List.of());
 
   private final List<ClientQuota> clients;
   private final Map<PeerId, ClientQuota> byClient = new HashMap<>();
-  private final Map<Namespace, List<String>> clientNames = new HashMap<>();
+  private final Map<Namespace, List<ClientQuota>> owners = new HashMap<>();
   private final Map<Namespace, ClientQuota> storageQuotas = new LinkedHashMap<>();
   private final Map<Namespace, ClientQuota> rateLimits = new HashMap<>();
 
@@ -40,7 +42,7 @@ public final class Quotas {
     this.clients = List.copyOf(clients);
     for (ClientQuota quota : clients) {
       byClient.put(quota.client(), quota);
-      clientNames.computeIfAbsent(quota.namespace(), unused -> new ArrayList<>()).add(quota.name());
+      owners.computeIfAbsent(quota.namespace(), unused -> new ArrayList<>()).add(quota);
       if (quota.limitsStorage()) {
         storageQuotas.merge(quota.namespace(), quota, lowest(ClientQuota::maxBytes));
       }
@@ -48,6 +50,10 @@ public final class Quotas {
         rateLimits.merge(quota.namespace(), quota, lowest(ClientQuota::maxOperationsPerSecond));
       }
     }
+  }
+
+  public static Quotas of(ClusterView view) {
+    return view.added(Quotas.class, NONE);
   }
 
   private static BinaryOperator<ClientQuota> lowest(ToLongFunction<ClientQuota> limit) {
@@ -77,11 +83,22 @@ public final class Quotas {
 
   /** Returns the names of the clients that own {@code namespace}. */
   public List<String> namesOf(Namespace namespace) {
-    return List.copyOf(clientNames.getOrDefault(namespace, List.of()));
+    return owners.getOrDefault(namespace, List.of()).stream().map(ClientQuota::name).toList();
   }
 
   public boolean isNamed(Namespace namespace) {
-    return clientNames.containsKey(namespace);
+    return owners.containsKey(namespace);
+  }
+
+  /** Returns whether {@code namespace} belongs to named clients, and all of them are revoked. */
+  public static boolean isRevoked(ClusterView view, Namespace namespace) {
+    List<ClientQuota> named = of(view).owners.getOrDefault(namespace, List.of());
+    for (ClientQuota owner : named) {
+      if (view.isClient(owner.client())) {
+        return false;
+      }
+    }
+    return !named.isEmpty();
   }
 
   public boolean hasLimits() {

@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
@@ -23,6 +25,8 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.usage.ClientQuota;
+import network.wcn.domain.usage.Quotas;
 import network.wcn.domain.verified.Owners;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +60,26 @@ class RightsTest {
   void aTokenIsOfNoUseToAPeerThatIsNoClientAnyMore() {
     listed.clear();
     assertFalse(mayUsePrivateNamespace(NOW));
+  }
+
+  private boolean mayUseNamespaceOf(PeerId... owners) {
+    Namespace namespace = Namespace.ofKey(KEY);
+    Quotas named =
+        new Quotas(
+            Stream.of(owners)
+                .map(owner -> new ClientQuota("shop", owner, namespace, 0, 0))
+                .toList());
+    ClusterView naming =
+        ViewFixture.readerWith(KeySpaceRegistry.EMPTY, named).read(view.contract()).orElseThrow();
+    return rights.mayUse(naming, GUEST, namespace, TOKEN.namespaces(), NOW);
+  }
+
+  @Test
+  void aNamespacesKeyIsOfNoUseOnceAllItsClientsAreRevoked() {
+    PeerId revoked = ViewFixture.peer(78, 0);
+
+    assertFalse(mayUseNamespaceOf(revoked));
+    assertTrue(mayUseNamespaceOf(revoked, ViewFixture.peer(0, 100)));
   }
 
   @Test

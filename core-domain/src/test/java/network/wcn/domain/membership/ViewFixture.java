@@ -21,6 +21,7 @@ import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.usage.Quotas;
 
 /**
  * Makes clusters for tests. The operator of slot i has the ID of 20 bytes i + 1; its data is one
@@ -142,7 +143,13 @@ public final class ViewFixture {
 
   /** Returns a reader that finds {@code registry} in every view. */
   public static ClusterViewReader readerWith(KeySpaceRegistry registry) {
+    return readerWith(registry, Quotas.NONE);
+  }
+
+  /** Returns a reader that finds {@code registry} and {@code quotas} in every view. */
+  public static ClusterViewReader readerWith(KeySpaceRegistry registry, Quotas quotas) {
     FakeData data = new FakeData();
+    data.quotas = quotas;
     data.keySpaces = registry;
     return new ClusterViewReader(data, layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of));
   }
@@ -164,6 +171,7 @@ public final class ViewFixture {
   static final class FakeData implements ContractDataReader {
     NetworkReleases releases = NetworkReleases.NONE;
     KeySpaceRegistry keySpaces = KeySpaceRegistry.EMPTY;
+    Quotas quotas = Quotas.NONE;
     int decodedCount;
     Map<Integer, Placement> placements = Map.of();
 
@@ -183,7 +191,7 @@ public final class ViewFixture {
 
     @Override
     public List<AddedSetting> added(ContractSettings settings) {
-      return List.of(releases, new KeySpaces(keySpaces, KeySpaceRegistry.EMPTY));
+      return List.of(releases, quotas, new KeySpaces(keySpaces, KeySpaceRegistry.EMPTY));
     }
 
     private static NodeEndpoint node(int operator, int number) {

@@ -21,8 +21,10 @@ import network.wcn.wire.MalformedMessageException;
  */
 public final class OnChainData implements ContractDataReader {
   private final OperatorDataCodec operators;
+  private final ClusterKey key;
 
   public OnChainData(ClusterKey key) {
+    this.key = key;
     this.operators = new OperatorDataCodec(key);
   }
 
@@ -53,6 +55,7 @@ public final class OnChainData implements ContractDataReader {
   public List<AddedSetting> added(ContractSettings settings) {
     return List.of(
         ReleaseSettings.in(settings),
+        QuotaSettings.in(settings, key),
         new KeySpaces(KeySpaceSettings.in(settings), KeySpaceSettings.parentsIn(settings)));
   }
 }

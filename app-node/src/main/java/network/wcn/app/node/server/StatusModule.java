@@ -216,8 +216,7 @@ final class StatusModule {
                 node.peerId().equals(self) && node.primaryPort() == settings.common().primaryPort(),
             ticker);
     UsageService service =
-        new UsageService(
-            tracker, operator::slotIn, settings.encryptionKey(), gate, calls, metrics, ticker);
+        new UsageService(tracker, operator::slotIn, gate, calls, metrics, ticker);
     tracker.follow((view, _) -> service.onView(view));
     return lifecycle.closing("usage", service);
   }

@@ -144,7 +144,8 @@ final class AccessCommands {
   /** {@code wcn network revoke}. */
   @Command(
       name = "revoke",
-      description = "Revokes a client's access. Its configuration file and its data are kept.")
+      description =
+          "Revokes a client's access, and closes its namespace unless another client shares it. Its configuration file and its data are kept.")
   static final class Revoke implements Callable<Integer> {
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
@@ -175,11 +176,8 @@ final class AccessCommands {
         }
         List<String> remainingClients = network.observe().clientNames();
         options.answer(
-"""
-%s has no access any more. The clients are %s.
-Its namespace key stays valid: any remaining client that has this key, such as a gateway, can still access the data.\
-"""
-                .formatted(name, remainingClients),
+            "%s has no access any more. The clients are %s.%n%s"
+                .formatted(name, remainingClients, describeNamespace(network.plan())),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)
@@ -187,6 +185,20 @@ Its namespace key stays valid: any remaining client that has this key, such as a
                 .put("clients", remainingClients));
       }
       return ExitStatus.DONE;
+    }
+
+    private String describeNamespace(NetworkPlan plan) {
+      Optional<SecretKey> key = plan.client(name).flatMap(Client::namespace);
+      if (key.isEmpty()) {
+        return "The network does not know its namespace, so other clients can still use its key.";
+      }
+      List<String> partners =
+          plan.namesWithAccess().stream()
+              .filter(other -> plan.client(other).flatMap(Client::namespace).equals(key))
+              .toList();
+      return partners.isEmpty()
+          ? "Its namespace is closed to every client until you grant %s again.".formatted(name)
+          : "Its namespace key stays valid, because %s share the namespace.".formatted(partners);
     }
   }
 }

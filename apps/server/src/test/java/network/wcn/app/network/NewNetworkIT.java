@@ -29,6 +29,7 @@ import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.app.server.machine.MachineFolder;
 import network.wcn.app.server.machine.MachineSettings;
 import network.wcn.app.server.wiring.MachineComponent;
+import network.wcn.client.ClientConfig;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.ContractView;
@@ -154,6 +155,29 @@ class NewNetworkIT {
     assertEquals("full", machines.client("clients/shop.json", "get basket").done().strip());
     assertEquals(1, machines.client("leaked.json", "get basket").status());
     assertEquals(3, machines.client("client.json", "get basket").status());
+  }
+
+  @Test
+  void aRevokedClientsNamespaceKeyIsOfNoUseToAnotherClient() throws IOException {
+    String _ = machines.network("grant blog").done();
+    String _ = machines.network("status --wait").done();
+    ClientConfig own = ClientConfig.read(directory.resolve("client.json"));
+    ClientConfig leaked = ClientConfig.read(directory.resolve("clients/blog.json"));
+    Files.writeString(
+        directory.resolve("borrowed.json"),
+        new ClientConfig(
+                own.nodes(),
+                own.secretKey(),
+                own.clusterKey(),
+                own.namespace(),
+                leaked.namespaceKey())
+            .secretText());
+    String _ = machines.client("borrowed.json", "set draft secret").done();
+
+    String told = machines.network("revoke blog").done();
+
+    assertEquals(1, machines.client("borrowed.json", "get draft").status());
+    assertTrue(told.contains("closed to every client"), told);
   }
 
   @Test

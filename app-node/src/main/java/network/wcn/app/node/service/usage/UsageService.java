@@ -13,7 +13,6 @@ import java.util.function.Function;
 import network.wcn.app.base.http.HttpReply;
 import network.wcn.app.base.metrics.PrometheusMetrics;
 import network.wcn.app.node.service.membership.ViewSource;
-import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.keyspace.Layout;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
@@ -22,7 +21,6 @@ import network.wcn.domain.usage.StorageTally;
 import network.wcn.domain.usage.UsageReport;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
-import network.wcn.wire.onchain.QuotaSettings;
 import network.wcn.wire.onchain.VerifiedOnlySetting;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +39,6 @@ public final class UsageService implements AutoCloseable {
 
   private final ViewSource views;
   private final Function<ClusterView, OptionalInt> ownSlot;
-  private final ClusterKey clusterKey;
   private final QuotaGate gate;
   private final UsageCalls calls;
   private final UsageGauges gauges;
@@ -63,14 +60,12 @@ public final class UsageService implements AutoCloseable {
   public UsageService(
       ViewSource views,
       Function<ClusterView, OptionalInt> ownSlot,
-      ClusterKey clusterKey,
       QuotaGate gate,
       UsageCalls calls,
       PrometheusMetrics metrics,
       Ticker ticker) {
     this.views = views;
     this.ownSlot = ownSlot;
-    this.clusterKey = clusterKey;
     this.gate = gate;
     this.calls = calls;
     this.gauges = new UsageGauges(metrics);
@@ -84,7 +79,7 @@ public final class UsageService implements AutoCloseable {
 
   /** Applies the limits of a new view. Never blocks. */
   public void onView(ClusterView view) {
-    gate.enforce(QuotaSettings.in(view.contract().settings(), clusterKey));
+    gate.enforce(Quotas.of(view));
     gate.requireVerifiedNamespaces(VerifiedOnlySetting.isOn(view.contract().settings()));
     LockSupport.unpark(thread);
   }
