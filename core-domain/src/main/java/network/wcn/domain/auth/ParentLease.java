@@ -1,6 +1,8 @@
 package network.wcn.domain.auth;
 
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,11 +23,11 @@ import network.wcn.domain.operation.Refusal;
  * What a node of a child network knows of a parent's view, and until when it may act on it. The
  * parent decides who may use the namespaces that it has handed over, and the child enforces that.
  *
- * <p>The node regularly asks the parent's nodes for their views, and keeps the newest. The lease is
- * renewed if the operators that reply hold a majority of some shard, and one of them has that view.
- * A command that revokes a client or removes the child waits until a majority of every shard has
- * the change. So each later renewal sees the change, and each earlier one ends within {@link
- * KeySpaceRegistry#LEASE}.
+ * <p>The node regularly asks the parent's nodes for their views. A view renews the lease if most of
+ * the nodes that reply report exactly that view, and their operators hold a majority of some shard.
+ * So one node with a false view decides nothing. A command that revokes a client or removes the
+ * child waits until a majority of every shard has the change. So each later renewal sees the
+ * change, and each earlier one ends within {@link KeySpaceRegistry#LEASE}.
  *
  * <p>Immutable. Times are those of the node's monotonic clock.
  *
@@ -35,15 +37,20 @@ public final class ParentLease {
 
   /** The lease of a node that has not heard from the parent. */
   public static final ParentLease NONE =
-      new ParentLease(Optional.empty(), Set.of(), OptionalLong.empty());
+      new ParentLease(Optional.empty(), Optional.empty(), Set.of(), OptionalLong.empty());
 
   private final Optional<ClusterView> view;
+  private final Optional<ClusterView> reportedView;
   private final Set<Namespace> namespaces;
   private final OptionalLong renewedNanos;
 
   private ParentLease(
-      Optional<ClusterView> view, Set<Namespace> namespaces, OptionalLong renewedNanos) {
+      Optional<ClusterView> view,
+      Optional<ClusterView> reportedView,
+      Set<Namespace> namespaces,
+      OptionalLong renewedNanos) {
     this.view = view;
+    this.reportedView = reportedView;
     this.namespaces = namespaces;
     this.renewedNanos = renewedNanos;
   }
@@ -60,29 +67,40 @@ public final class ParentLease {
       long askedNanos,
       ClusterViewReader reader,
       Predicate<KeySpaceRegistry.Entry> leadsHere) {
-    Optional<ClusterView> newest =
+    Optional<ClusterView> commonest =
         replies.values().stream()
-            .max(Comparator.comparing(ContractView::version))
+            .max(
+                Comparator.<ContractView>comparingInt(
+                        reported -> Collections.frequency(replies.values(), reported))
+                    .thenComparing(ContractView::version))
             .flatMap(reported -> successor(reported, reader));
-    if (newest.isEmpty()) {
+    if (commonest.isEmpty()) {
       return this;
     }
-    ClusterView next = newest.get();
-    Set<Integer> replied =
-        replies.keySet().stream()
-            .flatMap(node -> next.slotsOfNode(node).stream())
-            .collect(Collectors.toSet());
-    boolean holdMajorityOfAShard = next.primary().spareReplicas(replied::contains) < 0;
+    if (!isAgreed(commonest.get(), replies)) {
+      return new ParentLease(view, commonest, namespaces, renewedNanos);
+    }
     return new ParentLease(
-        newest,
-        KeySpaces.of(next).children().entries().stream()
+        commonest,
+        commonest,
+        KeySpaces.of(commonest.get()).children().entries().stream()
             .filter(leadsHere)
             .map(KeySpaceRegistry.Entry::namespace)
             .collect(Collectors.toUnmodifiableSet()),
-        holdMajorityOfAShard ? OptionalLong.of(askedNanos) : renewedNanos);
+        OptionalLong.of(askedNanos));
   }
 
-  /** Returns {@code reported} decoded, unless it is invalid or older than the known view. */
+  private static boolean isAgreed(ClusterView next, Map<PeerId, ContractView> replies) {
+    List<PeerId> nodes =
+        replies.keySet().stream()
+            .filter(node -> next.contract().equals(replies.get(node)))
+            .toList();
+    Set<Integer> slots =
+        nodes.stream().flatMap(node -> next.slotsOfNode(node).stream()).collect(Collectors.toSet());
+    return nodes.size() > replies.size() / 2 && next.primary().spareReplicas(slots::contains) < 0;
+  }
+
+  /** Returns {@code reported} decoded, unless it is invalid or older than the lease's view. */
   private Optional<ClusterView> successor(ContractView reported, ClusterViewReader reader) {
     if (view.isPresent() && reported.version().compareTo(view.get().version()) < 0) {
       return Optional.empty();
@@ -94,9 +112,17 @@ public final class ParentLease {
         : Optional.empty();
   }
 
-  /** Returns the newest known view of the parent, even if the lease has ended. */
-  public Optional<ClusterView> view() {
+  /** Returns the view that last renewed the lease, even if the lease has ended. */
+  Optional<ClusterView> view() {
     return view;
+  }
+
+  /**
+   * Returns the view that most nodes last reported, even if they were too few. It says only which
+   * nodes to ask next.
+   */
+  public Optional<ClusterView> reportedView() {
+    return reportedView;
   }
 
   /** Returns whether the lease was renewed by a request that was sent at {@code askedNanos}. */

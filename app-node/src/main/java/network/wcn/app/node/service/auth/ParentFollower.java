@@ -174,7 +174,7 @@ public final class ParentFollower implements AutoCloseable {
     }
 
     private Set<LinkTarget> nodesOf(Function<ClusterView, List<Integer>> slots) {
-      return lease.view().filter(this::provesKey).stream()
+      return lease.reportedView().filter(this::provesKey).stream()
           .flatMap(view -> slots.apply(view).stream().flatMap(slot -> view.nodes(slot).stream()))
           .map(node -> addresses.primary(node, Api.CLUSTER))
           .collect(Collectors.toSet());
@@ -215,7 +215,7 @@ public final class ParentFollower implements AutoCloseable {
         call.join();
       }
       lease = lease.after(replies, askedNanos, new ClusterViewReader(data), this::leadsHere);
-      lease.view().map(ClusterView::contract).ifPresent(addresses::follow);
+      lease.reportedView().map(ClusterView::contract).ifPresent(addresses::follow);
       leases.put(registration, lease);
       return lease.wasRenewedAt(askedNanos);
     }
