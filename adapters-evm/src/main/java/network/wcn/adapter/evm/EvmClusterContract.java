@@ -113,6 +113,12 @@ public final class EvmClusterContract implements ClusterContract {
     return Providers.isDevelopmentChain(chain.chainId()) ? view() : safeReader.read();
   }
 
+  /** A development chain is its own provider, so other operators know no better. */
+  @Override
+  public boolean trustsOneProvider() {
+    return !Providers.isDevelopmentChain(chain.chainId());
+  }
+
   @Override
   public ContractView settledView() {
     BigInteger _ = version(); // Fails if the provider has stalled.

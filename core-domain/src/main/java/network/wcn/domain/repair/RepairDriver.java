@@ -57,8 +57,8 @@ public final class RepairDriver {
   }
 
   /**
-   * Notes that a current block or a majority has confirmed the view. Until then this node repairs
-   * nothing, because an outdated view may lack a peer that GC has to wait for.
+   * Notes that the view has been confirmed. Until then this node repairs nothing, because an
+   * outdated view may lack a peer that GC has to wait for.
    */
   public void onViewConfirmed() {
     isViewConfirmed = true;

@@ -9,8 +9,9 @@ import network.wcn.domain.transfer.TransferRecord.Stage;
  * Tracks whether a node's view is confirmed, which it must be before the node drops shards or
  * exempts them from a rebuild.
  *
- * <p>A node can start from an old view, for example if its provider is still syncing. By that view,
- * shards that the operator holds today may look like leftovers.
+ * <p>A node can start from an old view, for example if its provider is still syncing, and a
+ * provider can report a false one. By such a view, shards that the operator holds today may look
+ * like leftovers.
  *
  * <p>A current view can still be undone: Optimism may reorganise its latest blocks up to 12 hours
  * later. So a node drops shards only once the end of the migration that took them away is in a
@@ -19,8 +20,8 @@ import network.wcn.domain.transfer.TransferRecord.Stage;
  */
 final class ViewConfirmation {
   static final String PROBLEM =
-      "neither a current block nor a majority of the other operators confirms this node's"
-          + " cluster view, so it drops no shards; check RPC_PROVIDER_URL";
+      "too few providers or other operators confirm this node's cluster view, so it drops no"
+          + " shards; check RPC_PROVIDER_URL, and that most operators are reachable";
 
   static final String NOT_SAFE =
       "waiting until the start or end of a migration is in a finalized block of the"
@@ -73,7 +74,9 @@ final class ViewConfirmation {
             .filter(own -> evidence.confirms(own.view().contract(), own.slot()))
             .map(OperatorShards::assignment);
     isDropSafe = shards.filter(own -> own.mayDrop(evidence.safe())).isPresent();
-    evidence.safe().ifPresent(safe -> finalStage = Optional.of(Stage.of(safe)));
+    if (confirmedAssignment.isPresent()) {
+      evidence.safe().ifPresent(safe -> finalStage = Optional.of(Stage.of(safe)));
+    }
     checkedAt = now;
     isChecking = false;
     failures = confirmedAssignment.isPresent() ? 0 : failures + 1;

@@ -2,7 +2,9 @@ package network.wcn.domain.transfer;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.OperatorEntry;
 
 /** Evidence of which cluster view is current. */
 public sealed interface ViewEvidence {
@@ -14,7 +16,7 @@ public sealed interface ViewEvidence {
   /** Returns a view that no reorganisation will undo, if one is known. */
   Optional<ContractView> safe();
 
-  /** The view in a current block, or according to the voters. */
+  /** The current view according to a quorum of voters or providers. */
   record FromChain(ContractView current, Optional<ContractView> safe) implements ViewEvidence {
     /** Creates the evidence of a chain whose newest block is final. */
     public FromChain(ContractView current) {
@@ -24,6 +26,37 @@ public sealed interface ViewEvidence {
     @Override
     public boolean confirms(ContractView ownView, int slot) {
       return Assignment.of(ownView, slot).equals(Assignment.of(current, slot));
+    }
+  }
+
+  /**
+   * The view in a current block of one provider, which may be false. Together with the other
+   * operators that agree, it must make a majority of all operators.
+   *
+   * @param others one view from each other operator that answered
+   */
+  record FromProvider(ContractView current, List<ContractView> others, Optional<ContractView> safe)
+      implements ViewEvidence {
+    public FromProvider {
+      others = List.copyOf(others);
+    }
+
+    @Override
+    public boolean confirms(ContractView ownView, int slot) {
+      // A false view could also change a placement, or move the operator to another slot.
+      List<ContractView> comparable =
+          others.stream()
+              .filter(view -> view.settings().extra().equals(ownView.settings().extra()))
+              .filter(view -> operatorAt(view, slot).equals(operatorAt(ownView, slot)))
+              .toList();
+      return Assignment.of(ownView, slot).equals(Assignment.of(current, slot))
+          && 1 + agreeingCount(comparable, ownView, slot) > operatorCount(ownView) / 2;
+    }
+
+    private static Optional<OperatorId> operatorAt(ContractView view, int slot) {
+      return slot < view.operatorSlots().size()
+          ? view.operatorSlots().get(slot).map(OperatorEntry::id)
+          : Optional.empty();
     }
   }
 
@@ -41,13 +74,18 @@ public sealed interface ViewEvidence {
 
     @Override
     public boolean confirms(ContractView ownView, int slot) {
-      long others = ownView.operatorSlots().stream().filter(Optional::isPresent).count() - 1;
-      long agreeing =
-          views.stream()
-              .map(view -> Assignment.of(view, slot))
-              .filter(Assignment.of(ownView, slot)::equals)
-              .count();
-      return agreeing > others / 2;
+      return agreeingCount(views, ownView, slot) > (operatorCount(ownView) - 1) / 2;
     }
+  }
+
+  private static long operatorCount(ContractView view) {
+    return view.operatorSlots().stream().filter(Optional::isPresent).count();
+  }
+
+  private static long agreeingCount(List<ContractView> views, ContractView ownView, int slot) {
+    return views.stream()
+        .map(view -> Assignment.of(view, slot))
+        .filter(Assignment.of(ownView, slot)::equals)
+        .count();
   }
 }

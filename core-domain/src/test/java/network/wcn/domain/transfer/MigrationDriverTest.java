@@ -902,6 +902,45 @@ class MigrationDriverTest {
     assertTrue(dropsShards(driver, 100));
   }
 
+  private ViewEvidence ofOneProvider(ContractView current, int othersCount, ContractView ofOthers) {
+    return new ViewEvidence.FromProvider(
+        current, Collections.nCopies(othersCount, ofOthers), Optional.of(current));
+  }
+
+  @Test
+  void oneProviderNeedsThreeOfFiveOtherOperatorsToDropShards() {
+    ContractView before = ledger.view();
+    startMigration(SIX);
+    MigrationDriver driver = driver(JOINER, NODE);
+
+    evidence = () -> ofOneProvider(ledger.view(), 5, before);
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> ofOneProvider(before, 5, ledger.view());
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> ofOneProvider(ledger.view(), 2, ledger.view());
+    assertFalse(dropsShards(driver, 100));
+    evidence = () -> ofOneProvider(ledger.view(), 3, ledger.view());
+    assertTrue(dropsShards(driver, 100));
+  }
+
+  @Test
+  void oneProviderAloneCannotMakeAnOperatorReportItsCompletion() {
+    ContractView before = ledger.view();
+    startMigration(SIX);
+    completeAllBut(JOINER);
+    evidence = () -> new ViewEvidence.FromChain(ledger.view(), Optional.of(before));
+    MigrationDriver driver = driver(JOINER, NODE);
+    run(driver, 100);
+
+    evidence = () -> ofOneProvider(ledger.view(), 5, before);
+    run(driver, 100);
+    assertTrue(ledger.view().migration().isRunning());
+
+    evidence = () -> ofOneProvider(ledger.view(), 5, ledger.view());
+    run(driver, 40);
+    assertFalse(ledger.view().migration().isRunning());
+  }
+
   @Test
   void shardsThatWereGivenUpAreKeptUntilTheViewIsConfirmed() {
     startMigration(SIX);

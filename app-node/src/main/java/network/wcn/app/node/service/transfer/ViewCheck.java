@@ -12,7 +12,7 @@ import network.wcn.port.cluster.ClusterContract;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the chain, or else the other operators, which view is current. */
+/** Asks the chain which view is current, and the other operators unless a quorum has answered. */
 final class ViewCheck {
   private static final Logger log = LoggerFactory.getLogger(ViewCheck.class);
 
@@ -31,7 +31,9 @@ final class ViewCheck {
       BigInteger version = contract.version();
       ContractView view = contract.view();
       if (view.version().compareTo(version) >= 0) {
-        return new ViewEvidence.FromChain(view, safeView());
+        return contract.trustsOneProvider()
+            ? new ViewEvidence.FromProvider(view, List.copyOf(otherOperators.get()), safeView())
+            : new ViewEvidence.FromChain(view, safeView());
       }
     } catch (ChainException e) {
       log.atDebug()

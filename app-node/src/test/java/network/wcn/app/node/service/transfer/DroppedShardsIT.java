@@ -106,6 +106,24 @@ class DroppedShardsIT extends InProcessNetwork {
   }
 
   @Test
+  void aProviderThatPassesOffAnOldMigrationAsCurrentDeletesNothing() throws InterruptedException {
+    AtomicInteger questions = new AtomicInteger();
+    ContractView old = migrations.getLast();
+    StuckProvider provider =
+        new StuckProvider(
+            old,
+            () -> {
+              questions.incrementAndGet();
+              return old.version();
+            });
+
+    startNode(0, provider);
+    await().until(() -> !hasRecord() || questions.get() >= 4);
+
+    assertTrue(hasRecord());
+  }
+
+  @Test
   void aShardThatWasDroppedByMistakeIsRefusedUntilItIsRebuilt() throws InterruptedException {
     ShardSet shard = ShardSet.ALL.filter(ShardId.of(NAME)::equals);
     tell(0, shards -> shards.dropShards(new ShardChange(ShardChange.Kind.GIVEN_UP, shard)));

@@ -24,6 +24,11 @@ record StuckProvider(ContractView view, Supplier<BigInteger> newestVersion)
   }
 
   @Override
+  public boolean trustsOneProvider() {
+    return true;
+  }
+
+  @Override
   public Subscription subscribe(EventListener listener) {
     return () -> {};
   }
