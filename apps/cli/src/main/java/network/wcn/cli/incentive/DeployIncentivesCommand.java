@@ -15,6 +15,7 @@ import network.wcn.adapter.evm.incentive.IncentiveDeployment;
 import network.wcn.adapter.evm.transaction.PlannedTransaction;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.JsonObject;
+import network.wcn.app.rewards.PenaltyJson;
 import network.wcn.app.rewards.RulesText;
 import network.wcn.cli.contract.ChangeOptions;
 import network.wcn.cli.contract.FeeCheck;
@@ -24,6 +25,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.incentive.IncentiveCall;
 import network.wcn.domain.incentive.IncentiveContract;
+import network.wcn.domain.incentive.PenaltyRules;
 import network.wcn.domain.incentive.RewardParameters;
 import network.wcn.domain.incentive.Role;
 import network.wcn.port.cluster.CallReceipt;
@@ -35,15 +37,15 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * {@code wcn admin incentives deploy}: previews the cost, deploys the rewards contracts, and grants
- * their roles.
+ * {@code wcn admin incentives deploy}: previews the cost, deploys the rewards contracts, and sets
+ * their penalties and roles.
  */
 @Command(
     name = "deploy",
     description = "Deploys the registry, the performance manager and the rewards.")
 final class DeployIncentivesCommand implements Runnable {
-  /** The gas assumed for granting a role or proposing an admin. */
-  private static final long ROLE_GAS = 75_000;
+  /** The gas assumed for setting the penalties, granting a role or proposing an admin. */
+  private static final long SETUP_GAS = 75_000;
 
   @Mixin private ChangeOptions change = new ChangeOptions();
   @Mixin private ParameterOptions parameterOptions = new ParameterOptions();
@@ -141,9 +143,10 @@ final class DeployIncentivesCommand implements Runnable {
             .put("admin", finalAdmin)
             .put("admin_must_accept", !finalAdmin.equals(sender))
             .put("oracle", oracle)
-            .put("parameters", ParameterOptions.json(parameters));
+            .put("parameters", ParameterOptions.json(parameters))
+            .put("penalty_rules", PenaltyJson.of(PenaltyRules.DEFAULT));
     var deployment = new IncentiveDeployment(chain, sender, progress(json));
-    List<IncentiveCall> roleCalls = roleCalls(sender);
+    List<IncentiveCall> setupCalls = setupCalls(sender);
     String text =
         String.join(
             "\n",
@@ -155,7 +158,8 @@ final class DeployIncentivesCommand implements Runnable {
             "  They use " + stakeText + ".",
             "  " + describeRoles(sender),
             "  From the next epoch on: " + RulesText.of(parameters) + ".",
-            FeeCheck.check(chain, sender, plan(deployment, sender, roleCalls.size()), json));
+            "  Penalties: " + RulesText.of(PenaltyRules.DEFAULT) + ".",
+            FeeCheck.check(chain, sender, plan(deployment, sender, setupCalls.size()), json));
     if (!Transactions.previewAndConfirm(change, text, json)) {
       return;
     }
@@ -168,7 +172,7 @@ final class DeployIncentivesCommand implements Runnable {
                     oracle,
                     parameters));
     change.output().printText("REWARDS_CONTRACT_ADDRESS=" + rewards);
-    grantRoles(chain, rewards, roleCalls);
+    setUp(chain, rewards, setupCalls);
     change.finish(
         json,
         "done",
@@ -224,8 +228,9 @@ final class DeployIncentivesCommand implements Runnable {
     return text.toString();
   }
 
-  private List<IncentiveCall> roleCalls(OperatorId sender) {
+  private List<IncentiveCall> setupCalls(OperatorId sender) {
     List<IncentiveCall> calls = new ArrayList<>();
+    calls.add(new IncentiveCall.SchedulePenaltyRules(PenaltyRules.DEFAULT));
     for (IncentiveContract contract : contracts()) {
       roleHolders()
           .forEach((role, accounts) -> {
@@ -242,28 +247,27 @@ final class DeployIncentivesCommand implements Runnable {
   }
 
   private List<PlannedTransaction> plan(
-      IncentiveDeployment deployment, OperatorId sender, int roleCallCount) {
+      IncentiveDeployment deployment, OperatorId sender, int setupCallCount) {
     List<PlannedTransaction> plan = new ArrayList<>();
     contracts().forEach(contract -> plan.addAll(deployment.plan(contract)));
     plan.addAll(
         Collections.nCopies(
-            roleCallCount, PlannedTransaction.call(sender, Bytes.empty()).assuming(ROLE_GAS)));
+            setupCallCount, PlannedTransaction.call(sender, Bytes.empty()).assuming(SETUP_GAS)));
     return plan;
   }
 
-  private void grantRoles(EvmConnection chain, OperatorId rewards, List<IncentiveCall> calls) {
-    if (calls.isEmpty()) {
-      return;
-    }
+  private void setUp(EvmConnection chain, OperatorId rewards, List<IncentiveCall> calls) {
     try {
       IncentiveContracts contracts = IncentiveAccess.ofRewards(chain, rewards);
       List<CallReceipt> _ =
           change
               .output()
-              .during("Granting the roles", () -> calls.stream().map(contracts::submit).toList());
+              .during(
+                  "Setting the penalties and roles",
+                  () -> calls.stream().map(contracts::submit).toList());
     } catch (ChainException e) {
       throw new CommandException(
-          "the contracts are deployed at %s, but roles are missing (%s). Do not deploy again: give them with wcn admin incentives role and transfer-admin"
+          "the contracts are deployed at %s, but penalties or roles are missing (%s). Do not deploy again: set them with wcn admin incentives penalties, role and transfer-admin"
               .formatted(rewards, e.getMessage()),
           e);
     }

@@ -49,6 +49,9 @@ class OpenCommandsIT {
       assertThat(chain.refused(ALICE, "governance list")).contains("this network is not open");
       assertThat(chain.refused(ADMIN, OPEN)).contains("is not registered for rewards");
       network.registerFounders();
+      chain.done(
+          ADMIN,
+          "admin incentives penalties --score-factor 0 --withhold-at-bps 0 --suspend-after 0");
       assertThat(chain.refused(ADMIN, OPEN))
           .contains("any staker could forge", "one oracle would decide", "penalties are off");
       network.prepareOpening(cluster);

@@ -35,11 +35,10 @@ class PenaltyCommandsIT {
         new RewardNetwork(
             chain, RewardNetwork.deploy(chain, " --guardian " + address(BOB)), keys)) {
       chain.done(ADMIN, "admin incentives fund --tokens 5000");
-      assertThat(chain.refused(ADMIN, "admin incentives penalties --suspend-after 1"))
+      assertThat(chain.refused(ADMIN, "admin incentives penalties --withhold-at-bps 0"))
           .contains("the threshold for withholding must be set too");
-      chain.done(
-          ADMIN,
-          "admin incentives penalties --score-factor 10 --withhold-at-bps 500 --suspend-after 1");
+      // The deployment has turned the other two penalties on.
+      chain.done(ADMIN, "admin incentives penalties --suspend-after 1");
 
       network.reportFailedAudits(FIRST, 100);
       assertThat(chain.done(ALICE, "operator rewards").out())

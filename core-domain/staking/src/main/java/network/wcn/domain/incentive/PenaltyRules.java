@@ -14,6 +14,9 @@ import network.wcn.domain.Checks;
 public record PenaltyRules(int scoreFactor, int withholdAtBps, int suspendAfter) {
   public static final PenaltyRules OFF = new PenaltyRules(0, 0, 0);
 
+  /** The rules of a new deployment. Without any, an operator that keeps no data is paid in full. */
+  public static final PenaltyRules DEFAULT = new PenaltyRules(10, 500, 2);
+
   private static final int MAX_SCORE_FACTOR = 100;
   private static final int MAX_SUSPEND_AFTER = 12;
 
