@@ -293,7 +293,7 @@ groups:
       - alert: WcnOracleBlind
         expr: increase(wcn_oracle_dropped_rounds_total[15m]) > 30
         annotations:
-          summary: "{{ $labels.instance }} is discarding most probe rounds, so all operators count as up. Check its log."
+          summary: "{{ $labels.instance }} is discarding most probe rounds, which can hold up the week's report. Check its log."
       - alert: WcnRegionUnreachable
         expr: wcn_node_region_reachable_operators == 0 and wcn_node_region_operators > 0
         for: 5m

@@ -234,6 +234,8 @@ final class ServerCommand {
       }
     }
     environment.put("ORACLE_SUBMIT_DELAY_SECS", "0");
+    // "wcn devnet next-epoch" skips most of a week.
+    environment.put("ORACLE_MIN_OBSERVED_PERCENT", "0");
     environment.put("ORACLE_FOLLOW_CHAIN_CLOCK", "true");
   }
 

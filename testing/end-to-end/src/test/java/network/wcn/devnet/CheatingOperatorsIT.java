@@ -42,8 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * One epoch on a devnet in which operators cheat, each in its own way.
  *
- * <p>The oracle observes a minute or two, and the rest of the week counts as uptime. So operators
- * that are always down lose little here; in a week that is observed they lose everything.
+ * <p>The oracle observes a minute or two, which stand for the whole week.
  */
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
 class CheatingOperatorsIT {

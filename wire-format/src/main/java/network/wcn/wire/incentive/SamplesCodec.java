@@ -33,7 +33,7 @@ import network.wcn.wire.identity.SecretKey;
  * </pre>
  *
  * <p>A sample line holds the hour of the epoch, the operator's ID, the 240 verdicts in run-length
- * encoding, and the sum of the latencies in microseconds. A missing line counts as uptime, so a
+ * encoding, and the sum of the latencies in microseconds. A missing line hides downtime, so a
  * section without its {@code end} is rejected.
  *
  * <p>Format 2 adds {@link AuditLines}, {@link UsageLines} and an Ed25519 signature, which covers

@@ -5,19 +5,26 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * One operator's uptime and latency in an epoch, by majority vote of the oracles.
  *
- * <p>A time unit is up if more than half of the oracles that observed it say so. An unobserved unit
- * counts as up, so an outage of the oracles costs operators nothing. Future units count as up too,
- * so the score of a running epoch is the best that can still be reached.
+ * <p>A time unit is up if more than half of the oracles that observed it say so. The uptime is the
+ * share of the observed units that were up, so an outage of the oracles neither costs an operator
+ * nor pays it. For example, 100 units down in half a week of samples count as 200.
  *
  * <p>If latency affects the score and there are at least three oracles, the latency is the lower
  * median of their means, so that a minority cannot move it. Otherwise it is the mean of all their
  * probes.
  */
 public final class OperatorUptime {
+  /**
+   * How much of an epoch must be observed for a report, unless the owner decides otherwise. An
+   * outage then counts at most twice.
+   */
+  public static final int DEFAULT_MIN_OBSERVED_PERCENT = 50;
+
   /** With fewer oracles, there is no minority to outvote. */
   private static final int MIN_ORACLES_FOR_MEDIAN = 3;
 
@@ -113,17 +120,31 @@ public final class OperatorUptime {
   }
 
   /**
-   * Computes the report as releases before 0.5.0 did, always using the mean latency of all probes.
+   * Computes the reports of earlier releases, which paid unobserved units as uptime: first that of
+   * 0.5.0 to 0.8.0, then that of older ones, which always used the mean latency of all probes.
    */
-  public static EpochReport earlierReport(
+  public static List<EpochReport> earlierReports(
       Epoch epoch, Set<Long> ids, List<EpochSamples> oracles, RewardParameters parameters) {
-    return EpochReport.of(
-        epoch,
-        ids.stream()
-            .sorted()
-            .map(id -> new OperatorUptime(epoch, id, oracles))
-            .map(uptime -> uptime.entry(parameters, uptime.meanLatencyMicros))
-            .toList());
+    List<EpochReport.Entry> entries = new ArrayList<>();
+    List<EpochReport.Entry> withMeanLatency = new ArrayList<>();
+    for (long id : new TreeSet<>(ids)) {
+      OperatorUptime uptime = new OperatorUptime(epoch, id, oracles);
+      int units = Epoch.UNITS - uptime.unitsDown();
+      entries.add(uptime.entry(parameters, units, uptime.latencyMicros(parameters)));
+      withMeanLatency.add(uptime.entry(parameters, units, uptime.meanLatencyMicros));
+    }
+    return List.of(EpochReport.of(epoch, entries), EpochReport.of(epoch, withMeanLatency));
+  }
+
+  /**
+   * Returns how much of the epoch the oracles have observed of the operator that they have observed
+   * least, in percent and rounded down. It is 100 if there are no operators.
+   */
+  public static int observedPercent(Epoch epoch, Set<Long> ids, List<EpochSamples> oracles) {
+    return ids.stream()
+        .mapToInt(id -> new OperatorUptime(epoch, id, oracles).unitsObserved() * 100 / Epoch.UNITS)
+        .min()
+        .orElse(100);
   }
 
   public Epoch epoch() {
@@ -164,18 +185,31 @@ public final class OperatorUptime {
 
   /** Returns the operator's line of the report. */
   public EpochReport.Entry entry(RewardParameters parameters) {
-    // If latency does not affect rewards, use the mean, so that oracles of all releases
-    // sign the same report.
-    boolean countsLatency = parameters.uptimeWeightBps() < Scores.MAX_BPS;
-    return entry(parameters, countsLatency ? agreedLatencyMicros : meanLatencyMicros);
+    return entry(parameters, unitsUp(unitsObserved()), latencyMicros(parameters));
   }
 
-  private EpochReport.Entry entry(RewardParameters parameters, long latencyMicros) {
-    int units = Epoch.UNITS - unitsDown();
+  /** Returns the line that a running epoch gets if the operator is seen up for the rest of it. */
+  public EpochReport.Entry bestEntry(RewardParameters parameters) {
+    int remaining = Epoch.UNITS - observed.length();
+    return entry(parameters, unitsUp(unitsObserved() + remaining), latencyMicros(parameters));
+  }
+
+  /** Scales the units that were up among {@code observedCount} to a whole epoch, rounding down. */
+  private int unitsUp(int observedCount) {
+    return observedCount == 0
+        ? Epoch.UNITS
+        : (int) ((long) Epoch.UNITS * (observedCount - unitsDown()) / observedCount);
+  }
+
+  private long latencyMicros(RewardParameters parameters) {
+    boolean countsLatency = parameters.uptimeWeightBps() < Scores.MAX_BPS;
+    return countsLatency ? agreedLatencyMicros : meanLatencyMicros;
+  }
+
+  private EpochReport.Entry entry(RewardParameters parameters, int units, long latencyMicros) {
     long latency = units == 0 ? 0 : latencyMicros;
     if (observed.isEmpty()) {
-      // If no oracle observed the operator in this epoch, give it the full latency score, just as
-      // it gets the full uptime.
+      // Such an epoch is reported only if the owner has chosen to pay it in full.
       latency = Math.max(1, parameters.minLatencyMicros());
     }
     return new EpochReport.Entry(id, units, latency, parameters.score(units, latency));

@@ -10,8 +10,8 @@ import network.wcn.domain.identity.OperatorId;
 
 /**
  * Decides whether an oracle's round of probes counts, and which operators are down in it. A round
- * is dropped if the fault may be the oracle's. A dropped round counts as uptime for all operators,
- * so it reduces no reward.
+ * is dropped if the fault may be the oracle's. A dropped round counts neither for nor against any
+ * operator.
  */
 public final class RoundRules {
   private static final long MAX_TARGET_AGE_SECONDS = 60;

@@ -50,7 +50,7 @@ public record RunningEpoch(
   /** Returns the score that the epoch gets if the operator stays up from now on. */
   public Optional<Integer> scoreBps() {
     return uptime.map(
-        seen -> isSuspended ? 0 : penalty().applyTo(seen.entry(parameters).scoreBps()));
+        seen -> isSuspended ? 0 : penalty().applyTo(seen.bestEntry(parameters).scoreBps()));
   }
 
   /** Returns what the epoch pays if the operator stays up from now on; empty if that is unknown. */

@@ -88,7 +88,7 @@ class IncentivePropertiesTest {
     long[] latencies = samples.values().stream().flatMapToLong(OptionalLong::stream).toArray();
     var entry =
         new OperatorUptime(EPOCH, 1, List.of(seen)).entry(RewardParameters.paying(BigInteger.ONE));
-    assertThat(entry.uptimeUnits()).isEqualTo(Epoch.UNITS - samples.size() + latencies.length);
+    assertThat(entry.uptimeUnits()).isEqualTo(Epoch.UNITS * latencies.length / samples.size());
     assertThat(entry.latencyMicros()).isEqualTo(LongStream.of(latencies).sum() / latencies.length);
   }
 

@@ -14,6 +14,7 @@ class OperatorUptimeTest {
   private static final Epoch EPOCH = new Epoch(2870);
   private static final RewardParameters HALF_LATENCY =
       new RewardParameters(5_000, 20_000, 500_000, BigInteger.ONE, BigInteger.ZERO);
+  private static final RewardParameters UPTIME_ALONE = RewardParameters.paying(BigInteger.ONE);
 
   /** Returns an oracle's samples of operator 1 whose first units are these. */
   private static EpochSamples oracle(String verdicts) {
@@ -61,30 +62,54 @@ class OperatorUptimeTest {
   }
 
   @Test
-  void aWeekWithoutAnOracleCostsNothing() {
+  void aWeekWithoutSamplesIsPaidInFullIfItIsReported() {
     assertThat(new OperatorUptime(EPOCH, 1, List.of()).entry(HALF_LATENCY).scoreBps())
         .isEqualTo(10_000);
   }
 
-  @Test
-  void anOperatorThatIsDownAllWeekEarnsOnlyTheHourThatWasNotObserved() {
-    var down = new HourSamples("D".repeat(Epoch.UNITS_PER_HOUR), 0);
-    var week =
-        new EpochSamples(
-            EPOCH,
-            IntStream.range(1, Epoch.HOURS)
-                .boxed()
-                .collect(Collectors.toMap(hour -> new EpochSamples.Key(hour, 1), _ -> down)));
-    var uptimeAlone = RewardParameters.paying(BigInteger.ONE);
+  /** Returns samples of the week's first hours, each with this many units down. */
+  private static EpochSamples hours(int count, int unitsDown) {
+    int up = Epoch.UNITS_PER_HOUR - unitsDown;
+    var hour = new HourSamples("D".repeat(unitsDown) + "U".repeat(up), up);
+    return new EpochSamples(
+        EPOCH,
+        IntStream.range(0, count)
+            .boxed()
+            .collect(Collectors.toMap(index -> new EpochSamples.Key(index, 1), _ -> hour)));
+  }
 
-    assertThat(new OperatorUptime(EPOCH, 1, List.of(week)).entry(uptimeAlone).scoreBps())
-        .isEqualTo(59);
+  private static int score(EpochSamples samples) {
+    return new OperatorUptime(EPOCH, 1, List.of(samples)).entry(UPTIME_ALONE).scoreBps();
   }
 
   @Test
-  void anOperatorThatNeverAnswersEarnsNoLatencyScore() {
-    assertThat(new OperatorUptime(EPOCH, 1, List.of(oracle("DDDD"))).entry(HALF_LATENCY))
-        .isEqualTo(new EpochReport.Entry(1, 40_316, 0, 4_999));
+  void anOutageOfTheOracleNeitherPaysNorCostsAnOperator() {
+    assertThat(score(hours(84, 240))).isZero();
+    assertThat(score(hours(84, 24))).isEqualTo(score(hours(168, 24))).isEqualTo(9_000);
+    assertThat(score(hours(84, 0))).isEqualTo(10_000);
+  }
+
+  @Test
+  void theRestOfARunningEpochCountsAsUp() {
+    var uptime = new OperatorUptime(EPOCH, 1, List.of(hours(84, 24)));
+
+    assertThat(uptime.bestEntry(UPTIME_ALONE).scoreBps()).isEqualTo(9_500);
+  }
+
+  @Test
+  void theLeastObservedOperatorSaysHowMuchOfAnEpochWasObserved() {
+    List<EpochSamples> oracles = List.of(hours(10, 0), hours(84, 0));
+
+    assertThat(OperatorUptime.observedPercent(EPOCH, Set.of(1L), oracles)).isEqualTo(50);
+    assertThat(OperatorUptime.observedPercent(EPOCH, Set.of(1L, 2L), oracles)).isZero();
+  }
+
+  @Test
+  void anOperatorThatNeverAnswersEarnedNoLatencyScoreInEarlierReleases() {
+    assertThat(
+            OperatorUptime.earlierReports(EPOCH, Set.of(1L), List.of(oracle("DDDD")), HALF_LATENCY))
+        .flatMap(EpochReport::entries)
+        .containsOnly(new EpochReport.Entry(1, 40_316, 0, 4_999));
   }
 
   @Test

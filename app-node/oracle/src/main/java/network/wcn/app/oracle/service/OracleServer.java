@@ -203,7 +203,8 @@ public final class OracleServer {
               new Reporter.Keys(
                   Optional.of(probeSettings.secretKey()),
                   OracleAdapters.reportSigner(settings),
-                  settings.peerIds()));
+                  settings.peerIds()),
+              settings.minObservedPercent());
       startLoop(lifecycle, "reporter", () -> report(reporter));
       Suspender suspender = new Suspender(contracts);
       startLoop(
@@ -399,7 +400,10 @@ public final class OracleServer {
       }
       consecutiveReportFailures = 0;
       return REPORT_INTERVAL;
-    } catch (ChainException | IncentiveRefusedException | UncheckedIOException e) {
+    } catch (ChainException
+        | IncentiveRefusedException
+        | TooFewSamplesException
+        | UncheckedIOException e) {
       submitFailures.increment();
       log.atWarn()
           .addKeyValue("reason", Reporter.explain(e))

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
@@ -67,6 +66,7 @@ public final class Reporter {
   private final SampleStore store;
   private final List<OracleClient> peers;
   private final Keys keys;
+  private final int minObservedPercent;
 
   /**
    * The keys that an oracle signs with, and the peers whose signatures it accepts.
@@ -80,8 +80,18 @@ public final class Reporter {
     public static final Keys NONE = new Keys(Optional.empty(), Optional.empty(), List.of());
   }
 
+  /**
+   * Creates a reporter.
+   *
+   * @param minObservedPercent how much of an epoch the oracles must have observed for a report
+   */
   public Reporter(
-      IncentiveContracts contracts, SampleStore store, List<OracleClient> peers, Keys keys) {
+      IncentiveContracts contracts,
+      SampleStore store,
+      List<OracleClient> peers,
+      Keys keys,
+      int minObservedPercent) {
+    this.minObservedPercent = minObservedPercent;
     this.keys = keys;
     this.contracts = contracts;
     this.chain = contracts.performance().orElseThrow();
@@ -105,13 +115,14 @@ public final class Reporter {
    */
   public AuditedReport recompute(Epoch epoch, List<EpochSamples> samplesPerOracle) {
     AuditedReport report = compute(epoch, samplesPerOracle);
-    EpochReport withMeanLatency =
-        OperatorUptime.earlierReport(
-            epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch));
-    List<Integer> earlierRates = report.earlierFailedAuditsBps(samplesPerOracle);
+    List<List<Integer>> rates =
+        List.of(report.failedAuditsBps(), report.earlierFailedAuditsBps(samplesPerOracle));
     Optional<Bytes> accepted = chain.accepted(epoch).map(AcceptedReport::hash);
-    return Stream.of(report.uptime(), withMeanLatency)
-        .map(uptime -> new AuditedReport(uptime, earlierRates, report.accounts()))
+    return OperatorUptime.earlierReports(
+            epoch, chain.registry().eligible(epoch), samplesPerOracle, chain.parameters(epoch))
+        .stream()
+        .flatMap(uptime ->
+            rates.stream().map(failed -> new AuditedReport(uptime, failed, report.accounts())))
         .filter(earlier -> accepted.equals(Optional.of(hash(earlier))))
         .findFirst()
         .orElse(report);
@@ -193,6 +204,7 @@ public final class Reporter {
    *
    * @return the epochs that had no report before the call
    * @throws IncentiveRefusedException if a report is refused
+   * @throws TooFewSamplesException if too little of an epoch was observed
    * @throws ChainException if the chain fails; a later call finds out whether the report was
    *     accepted
    */
@@ -248,6 +260,11 @@ public final class Reporter {
             : rules.refusal(report, revision, contracts.now());
     if (refusal.isPresent()) {
       throw new IncentiveRefusedException(refusal.get());
+    }
+    int observedPercent =
+        OperatorUptime.observedPercent(epoch, chain.registry().eligible(epoch), samplesPerOracle);
+    if (observedPercent < minObservedPercent) {
+      throw new TooFewSamplesException(epoch, observedPercent);
     }
     Bytes hash = hash(audited);
     store.saveEvidence(hash, samplesPerOracle);

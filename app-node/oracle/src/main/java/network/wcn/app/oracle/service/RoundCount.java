@@ -15,8 +15,8 @@ import network.wcn.domain.incentive.HourSamples;
 import network.wcn.port.storage.engine.FileTree;
 
 /**
- * How many rounds an oracle has recorded in one hour. Unobserved time counts as uptime, so without
- * this count a lost or outdated samples file would silently change rewards.
+ * How many rounds an oracle has recorded in one hour. Without this count, a lost or outdated
+ * samples file would silently change rewards.
  *
  * <p>The file {@code rounds/EPOCH/HOUR} holds the number. It is written after the samples, so a
  * crash never leaves it too high. Hours recorded by earlier releases have no such file, and are
@@ -48,7 +48,7 @@ record RoundCount(Path file, int rounds) {
       IOException loss =
           new IOException(
               ("%s is lost or an older copy: it has %s of %s recorded rounds; restore it, or"
-                      + " delete %s to count the missing rounds as uptime for all operators")
+                      + " delete %s to count the missing rounds as unobserved")
                   .formatted(samplesFile, found, rounds, file));
       throw new UncheckedIOException(loss.getMessage(), loss);
     }

@@ -206,7 +206,7 @@ public final class SampleStore {
           file
               + " is damaged ("
               + e.getMessage()
-              + "); restore it, or delete it and its file in rounds/ to count its hour as uptime for all operators",
+              + "); restore it, or delete it and its file in rounds/ to count its hour as unobserved",
           new IOException(e));
     }
   }

@@ -195,8 +195,6 @@ final class Sampler {
   /** Counts and logs a round that is not recorded. */
   void skip(String reason) {
     dropped.increment();
-    log.atWarn()
-        .addKeyValue("reason", reason)
-        .log("A round of probes was discarded, and counts as uptime for all operators");
+    log.atWarn().addKeyValue("reason", reason).log("A round of probes was discarded");
   }
 }

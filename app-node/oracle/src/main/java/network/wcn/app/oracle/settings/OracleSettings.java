@@ -13,6 +13,7 @@ import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.identity.AccountKey;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.incentive.OperatorUptime;
 
 /**
  * The settings for computing and submitting reports. Checking a report needs only the provider and
@@ -21,6 +22,7 @@ import network.wcn.domain.identity.PeerId;
  * @param peers other oracles, whose samples are combined with this oracle's by vote
  * @param peerIds the keys that may sign those samples; if empty, any samples are accepted
  * @param submitDelay how long after an epoch's end its report is sent
+ * @param minObservedPercent how much of an epoch the oracles must have observed for a report
  */
 public record OracleSettings(
     List<URI> providers,
@@ -32,7 +34,8 @@ public record OracleSettings(
     Path directory,
     List<URI> peers,
     List<PeerId> peerIds,
-    Duration submitDelay) {
+    Duration submitDelay,
+    int minObservedPercent) {
   private static final SettingType<String> SIGNER_KEY =
       new SettingType<>(
           "64 hex digits that are a secp256k1 key", true, () -> "", AccountKey::check);
@@ -93,7 +96,12 @@ public record OracleSettings(
                 "ORACLE_SUBMIT_DELAY_SECS",
                 SettingType.SECONDS,
                 "3600",
-                "time from an epoch's end to its report"));
+                "time from an epoch's end to its report"),
+            in.optional(
+                "ORACLE_MIN_OBSERVED_PERCENT",
+                SettingType.integer(0, 100),
+                Integer.toString(OperatorUptime.DEFAULT_MIN_OBSERVED_PERCENT),
+                "share of an epoch that must be observed for a report; with 0, an epoch without samples is paid in full"));
     if (settings.signerKey.isPresent() && settings.signerUrl.isPresent()) {
       in.problem(
           "ORACLE_SIGNER_URL",

@@ -20,6 +20,7 @@ import network.wcn.app.base.lifecycle.ServerProcess;
 import network.wcn.app.oracle.service.OracleServer;
 import network.wcn.app.oracle.service.Reporter;
 import network.wcn.app.oracle.service.SampleStore;
+import network.wcn.app.oracle.service.TooFewSamplesException;
 import network.wcn.app.oracle.settings.OracleSettings;
 import network.wcn.app.oracle.settings.ProbeSettings;
 import network.wcn.app.oracle.wiring.OracleAdapters;
@@ -183,7 +184,7 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
 
   /**
    * Fails on a directory in which no oracle has run, which would otherwise look like a week without
-   * samples and pay everyone in full.
+   * samples.
    */
   private static void requireDirectory(OracleSettings settings) {
     if (!Files.isDirectory(settings.directory().resolve("samples"))) {
@@ -260,7 +261,8 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
         contracts,
         new SampleStore(settings.directory()),
         settings.peers().stream().map(OracleClient::new).toList(),
-        keys);
+        keys,
+        settings.minObservedPercent());
   }
 
   @Override
@@ -270,7 +272,10 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
           Optional.of(
               new CommandException(
                   ExitStatus.FAILED, e.refusal().error().solidityName(), Reporter.explain(e), e));
-      case ChainException _, UncheckedIOException _, MalformedMessageException _ ->
+      case ChainException _,
+          TooFewSamplesException _,
+          UncheckedIOException _,
+          MalformedMessageException _ ->
           Optional.of(new CommandException(String.valueOf(failure.getMessage()), failure));
       default -> Optional.empty();
     };

@@ -69,8 +69,8 @@ record ReportOutput(
             .orElse("The chain has no report of this epoch yet."));
     if (followsEarlierRules) {
       lines.add(
-          "WARNING: only the rules of an earlier release give this report, and they let one oracle"
-              + " decide a latency or a penalty. The report is wrong unless such a release sent it.");
+          "WARNING: only the rules of an earlier release give this report, and they pay for"
+              + " unobserved time or let one oracle decide a latency or a penalty. The report is wrong unless such a release sent it.");
     }
     if (isVoided) {
       lines.add("The report of this epoch was voided.");

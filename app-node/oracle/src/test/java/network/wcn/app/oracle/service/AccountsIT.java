@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,7 +66,7 @@ class AccountsIT {
   }
 
   private Reporter reporter() {
-    return new Reporter(contracts, store(), List.of(), Reporter.Keys.NONE);
+    return new Reporter(contracts, store(), List.of(), Reporter.Keys.NONE, ReporterIT.ANY_SHARE);
   }
 
   private void reportAWeekWith8000Reads() {
@@ -84,16 +85,23 @@ class AccountsIT {
   }
 
   private CommandRun oracleIn(Path oracleDirectory, String... words) {
+    return oracleWith(
+        Map.of("ORACLE_DIR", oracleDirectory.toString(), "ORACLE_MIN_OBSERVED_PERCENT", "0"),
+        words);
+  }
+
+  private CommandRun oracleWith(Map<String, String> settings, String... words) {
+    Map<String, String> variables = new HashMap<>(settings);
+    variables.put("RPC_PROVIDER_URL", process.httpUrl().toString());
+    variables.put(
+        "REWARDS_CONTRACT_ADDRESS",
+        String.valueOf(contracts.addresses().get(IncentiveContract.REWARDS)));
+    variables.put("ORACLE_SIGNER_PRIVATE_KEY", ORACLE_KEY);
     OracleCommand command =
         new OracleCommand() {
           @Override
           protected Map<String, String> variables() {
-            return Map.of(
-                "RPC_PROVIDER_URL", process.httpUrl().toString(),
-                "REWARDS_CONTRACT_ADDRESS",
-                    String.valueOf(contracts.addresses().get(IncentiveContract.REWARDS)),
-                "ORACLE_SIGNER_PRIVATE_KEY", ORACLE_KEY,
-                "ORACLE_DIR", oracleDirectory.toString());
+            return variables;
           }
         };
     return CommandRun.of(_ -> CommandShell.of(command), "", words);
@@ -101,6 +109,17 @@ class AccountsIT {
 
   private String saved(String samples) throws IOException {
     return Files.writeString(directory.resolve("saved.txt"), samples).toString();
+  }
+
+  @Test
+  void aWeekThatWasHardlyObservedGetsNoReportByDefault() {
+    store().record(EPOCH.start(), Map.of(1L, OptionalLong.of(900)), Map.of());
+
+    CommandRun submit = oracleWith(Map.of("ORACLE_DIR", directory.toString()), "submit");
+
+    assertThat(submit.status()).isEqualTo(1);
+    assertThat(submit.err()).contains("ORACLE_MIN_OBSERVED_PERCENT=0", "close-epoch");
+    assertThat(contracts.performance().orElseThrow().accepted(EPOCH)).isEmpty();
   }
 
   @Test
@@ -187,7 +206,7 @@ class AccountsIT {
                 .json()
                 .at("/operators/0/uptime_units")
                 .asInt())
-        .isEqualTo(Epoch.UNITS - 1);
+        .isZero();
   }
 
   @Test
@@ -206,7 +225,8 @@ class AccountsIT {
     String file = saved(SamplesCodec.encode(samples));
     submit(
         new AuditedReport(
-            OperatorUptime.earlierReport(epoch, Set.of(1L), samples, parameters), List.of()));
+            OperatorUptime.earlierReports(epoch, Set.of(1L), samples, parameters).getLast(),
+            List.of()));
 
     assertThat(oracle("report", "--samples", file).out())
         .containsSubsequence("50.00 %", "The chain has the same hash.", "WARNING");

@@ -132,7 +132,8 @@ class OracleServerIT {
             directory,
             List.of(),
             List.of(),
-            Duration.ofHours(1)),
+            Duration.ofHours(1),
+            ReporterIT.ANY_SHARE),
         new ProbeSettings(
             ORACLE,
             cluster,

@@ -58,6 +58,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Extended
 class ReporterIT {
   static final Epoch FIRST = new Epoch(2870);
+
+  /** These tests observe only a few units of a week. */
+  static final int ANY_SHARE = 0;
+
   private static final ChainSigner KEY = ChainSigner.of("01".repeat(32));
 
   @AutoClose private final DevelopmentChain process = startChain();
@@ -131,13 +135,14 @@ class ReporterIT {
 
   @Test
   void anOracleThatWasAwayCatchesUpInOrder() {
-    Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of(), Reporter.Keys.NONE);
+    Reporter reporter =
+        new Reporter(contracts, oracle("own", 12), List.of(), Reporter.Keys.NONE, ANY_SHARE);
     DevelopmentChain.moveTo(process.port(), FIRST.plus(2).finalAt());
 
     assertThat(reporter.submitEndedBy(contracts.now()))
         .containsExactly(FIRST, FIRST.plus(1), FIRST.plus(2));
     assertThat(reporter.submitEndedBy(contracts.now())).isEmpty();
-    assertThat(List.of(score(FIRST), score(FIRST.plus(1)))).containsExactly(9_997, 10_000);
+    assertThat(List.of(score(FIRST), score(FIRST.plus(1)))).containsExactly(0, 10_000);
     assertThatThrownBy(reporter::replaceNewest).hasMessageContaining("is final");
   }
 
@@ -147,7 +152,8 @@ class ReporterIT {
     SampleStore own = oracle("own", 12);
     DevelopmentChain.moveTo(process.port(), FIRST.end());
     assertThat(
-            new Reporter(contracts, own, List.of(), Reporter.Keys.NONE).submitEndedBy(FIRST.end()))
+            new Reporter(contracts, own, List.of(), Reporter.Keys.NONE, ANY_SHARE)
+                .submitEndedBy(FIRST.end()))
         .containsExactly(FIRST);
 
     try (HttpPort first = publish(own);
@@ -158,11 +164,12 @@ class ReporterIT {
               contracts,
               own,
               List.of(client(second.port()), client(third.port())),
-              Reporter.Keys.NONE);
+              Reporter.Keys.NONE,
+              ANY_SHARE);
       assertThat(reporter.replaceNewest()).isEqualTo(FIRST);
 
       AcceptedReport accepted = chain.accepted(FIRST).orElseThrow();
-      assertThat(score(FIRST)).isEqualTo(9_999);
+      assertThat(score(FIRST)).isEqualTo(6_666);
       assertThat(reporter.hash(reporter.compute(FIRST, client(first.port()).evidence(accepted))))
           .isEqualTo(accepted.hash());
     }
@@ -180,10 +187,24 @@ class ReporterIT {
             .toList();
     var mean = new EpochReport.Entry(1, Epoch.UNITS, 90_000, parameters.score(Epoch.UNITS, 90_000));
     send(new IncentiveCall.SubmitReport(EpochReport.of(FIRST, List.of(mean)), 1));
-    Reporter reporter = new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE);
+    Reporter reporter =
+        new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE, ANY_SHARE);
 
     assertThat(reporter.recompute(FIRST, oracles).uptime().entries()).containsExactly(mean);
     assertThat(reporter.compute(FIRST, oracles).uptime().entries()).doesNotContain(mean);
+  }
+
+  @Test
+  void aReportThatPaidUnobservedTimeCanStillBeChecked() {
+    DevelopmentChain.moveTo(process.port(), FIRST.end());
+    SampleStore own = oracle("own", 12);
+    var paid = new EpochReport.Entry(1, Epoch.UNITS - 12, 0, 9_997);
+    send(new IncentiveCall.SubmitReport(EpochReport.of(FIRST, List.of(paid)), 1));
+    Reporter reporter = new Reporter(contracts, own, List.of(), Reporter.Keys.NONE, ANY_SHARE);
+    List<EpochSamples> oracles = List.of(own.samples(FIRST));
+
+    assertThat(reporter.recompute(FIRST, oracles).uptime().entries()).containsExactly(paid);
+    assertThat(reporter.compute(FIRST, oracles).uptime().entries()).doesNotContain(paid);
   }
 
   @Test
@@ -194,7 +215,8 @@ class ReporterIT {
     EpochSamples accuser =
         none.withAudits(0, Map.of(1L, new AuditTally(100, 9, Map.of(), List.of())));
     List<EpochSamples> oracles = List.of(accuser, none, none);
-    Reporter reporter = new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE);
+    Reporter reporter =
+        new Reporter(contracts, oracle("own", 0), List.of(), Reporter.Keys.NONE, ANY_SHARE);
     send(
         new IncentiveCall.SubmitAuditedReport(
             reporter.compute(FIRST, List.of(accuser)), 1, List.of()));
@@ -205,7 +227,8 @@ class ReporterIT {
 
   @Test
   void aVoidedReportIsSentAgainOnlyByHand() {
-    Reporter reporter = new Reporter(contracts, oracle("own", 12), List.of(), Reporter.Keys.NONE);
+    Reporter reporter =
+        new Reporter(contracts, oracle("own", 3), List.of(), Reporter.Keys.NONE, ANY_SHARE);
     DevelopmentChain.moveTo(process.port(), FIRST.plus(1).finalAt());
     assertThat(reporter.submitEndedBy(contracts.now())).hasSize(2);
     CallReceipt _ = contracts.submit(new IncentiveCall.VoidReport(FIRST));
@@ -213,14 +236,18 @@ class ReporterIT {
     assertThat(reporter.submitEndedBy(contracts.now())).isEmpty();
     assertThat(score(FIRST)).isZero();
     assertThat(reporter.replace(FIRST)).isEqualTo(FIRST);
-    assertThat(score(FIRST)).isEqualTo(9_997);
+    assertThat(score(FIRST)).isEqualTo(7_500);
   }
 
   @Test
   void aSilentOracleIsWaitedForHalfADay() {
     Reporter reporter =
         new Reporter(
-            contracts, oracle("own", 0), List.of(client(TestPorts.reserve())), Reporter.Keys.NONE);
+            contracts,
+            oracle("own", 0),
+            List.of(client(TestPorts.reserve())),
+            Reporter.Keys.NONE,
+            ANY_SHARE);
     DevelopmentChain.moveTo(process.port(), FIRST.end());
     assertThatThrownBy(() -> reporter.submitEndedBy(FIRST.end()))
         .hasMessageContaining("waiting for it until Thu 2025-01-09 12:00 UTC");
@@ -282,13 +309,15 @@ class ReporterIT {
               contracts,
               own,
               List.of(client(otherPort.port())),
-              new Reporter.Keys(Optional.of(ownKey), Optional.of(KEY), both));
+              new Reporter.Keys(Optional.of(ownKey), Optional.of(KEY), both),
+              ANY_SHARE);
       var second =
           new Reporter(
               asOther,
               other,
               List.of(client(ownPort.port())),
-              new Reporter.Keys(Optional.of(otherKey), Optional.of(otherAccount), both));
+              new Reporter.Keys(Optional.of(otherKey), Optional.of(otherAccount), both),
+              ANY_SHARE);
 
       assertThatThrownBy(() -> first.submitEndedBy(FIRST.end()))
           .hasMessageContaining("needs 2 oracles, and has 1");
@@ -319,7 +348,11 @@ class ReporterIT {
               List.of(stranger), List.of(unsigned), List.of(elsewhere), List.of(right, sameKey))) {
         var reporter =
             new Reporter(
-                contracts, store, ports.stream().map(port -> client(port.port())).toList(), keys);
+                contracts,
+                store,
+                ports.stream().map(port -> client(port.port())).toList(),
+                keys,
+                ANY_SHARE);
         assertThatThrownBy(() -> reporter.submitEndedBy(FIRST.end()))
             .hasMessageFindingMatch("ORACLE_PEER_IDS|another network");
       }
@@ -339,7 +372,7 @@ class ReporterIT {
           List.of(client(self.port()), client(second.port()), client(second.port()));
       for (List<PeerId> ids : List.of(List.<PeerId>of(), List.of(secondKey.peerId()))) {
         var keys = new Reporter.Keys(Optional.of(ownKey), Optional.empty(), ids);
-        Reporter reporter = new Reporter(contracts, own, peers, keys);
+        Reporter reporter = new Reporter(contracts, own, peers, keys, ANY_SHARE);
         List<Epoch> _ = reporter.submitEndedBy(FIRST.end());
         Epoch _ = reporter.replaceNewest();
 
@@ -352,7 +385,8 @@ class ReporterIT {
   void aSuspensionIsRecordedAlsoIfALaterReportCameFirst() {
     send(new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(0, 500, 1)));
     DevelopmentChain.moveTo(process.port(), FIRST.plus(1).end());
-    Reporter reporter = new Reporter(contracts, auditor("own", 5), List.of(), Reporter.Keys.NONE);
+    Reporter reporter =
+        new Reporter(contracts, auditor("own", 5), List.of(), Reporter.Keys.NONE, ANY_SHARE);
     assertThat(reporter.submitEndedBy(contracts.now())).hasSize(2);
     DevelopmentChain.moveTo(process.port(), chain.claimableAt(FIRST) + 60);
 
@@ -366,7 +400,7 @@ class ReporterIT {
     send(new IncentiveCall.SchedulePenaltyRules(new PenaltyRules(0, 500, 1)));
     DevelopmentChain.moveTo(process.port(), FIRST.end());
     assertThat(
-            new Reporter(contracts, auditor("own", 5), List.of(), Reporter.Keys.NONE)
+            new Reporter(contracts, auditor("own", 5), List.of(), Reporter.Keys.NONE, ANY_SHARE)
                 .submitEndedBy(FIRST.end()))
         .hasSize(1);
     Suspender suspender = new Suspender(contracts);

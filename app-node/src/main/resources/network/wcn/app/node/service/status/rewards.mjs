@@ -30,7 +30,7 @@ function uptimePlot({operator, epoch_start: epochStart, time}) {
   return [make("p", "quiet", "Uptime by hour (UTC)"),
     make("div", "chart", labels("scale", ["100 %", "50 %", "0 %"]), plot, labels("days", ["Thu", "Fri", "Sat", "Sun", "Mon", "Tue", "Wed"])),
     make("div", "legend quiet", legendKey("var(--ready)", "up"), legendKey("var(--away)", "down"),
-      legendKey("var(--unobserved)", "not observed, counts as up"), legendKey("transparent", "still to come")),
+      legendKey("var(--unobserved)", "not observed, does not count"), legendKey("transparent", "still to come")),
     ...outages];
 }
 
