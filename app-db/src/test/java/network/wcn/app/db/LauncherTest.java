@@ -3,6 +3,7 @@ package network.wcn.app.db;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.File;
 import java.io.IOException;
@@ -131,17 +132,36 @@ class LauncherTest {
     assertTrue(server.printed().contains("seen = yes"), server.printed());
   }
 
-  @ParameterizedTest
-  @CsvSource({"backup, 4", "restore, 4", "status, 1"})
-  void onlyCommandsThatMoveBulkDataGetTheOptimizingCompiler(String command, int level)
-      throws Exception {
-    Path script = home.resolve("bin/wcn");
-    Files.writeString(
-        script,
+  private Path installWcn() throws IOException {
+    return Files.writeString(
+        home.resolve("bin/wcn"),
         Files.readString(Path.of("../packaging/bin/launcher"))
             .replace("@package@", "wcn")
             .replace("@program@", "wcn")
             .replace("@main@", "Unused"));
+  }
+
+  @Test
+  void aPackageThatIsNotOnThePathFindsItsServerAndNamesItsOwnWcn() throws Exception {
+    assumeFalse(Files.exists(Path.of("/usr/bin/wcn")) || Files.exists(Path.of("/usr/bin/wcn-db")));
+    Path script = installWcn();
+    assertTrue(script.toFile().setExecutable(true));
+    assertTrue(home.resolve("bin/wcn-db").toFile().setExecutable(true));
+    ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), "db");
+    builder.environment().put("PATH", "/usr/bin:/bin");
+    builder.environment().put("JAVA_OPTS", "-XshowSettings:properties -version");
+    Process java = builder.redirectErrorStream(true).start();
+
+    String printed = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertTrue(printed.contains("wcn.command = " + script.toRealPath()), printed);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"backup, 4", "restore, 4", "status, 1"})
+  void onlyCommandsThatMoveBulkDataGetTheOptimizingCompiler(String command, int level)
+      throws Exception {
+    Path script = installWcn();
     ProcessBuilder builder = new ProcessBuilder("sh", script.toString(), "network", command);
     builder.environment().put("JAVA_OPTS", "-XX:+PrintCommandLineFlags -version");
     Process java = builder.redirectErrorStream(true).start();
