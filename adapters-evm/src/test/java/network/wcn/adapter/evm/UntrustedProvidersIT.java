@@ -12,10 +12,12 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import network.wcn.adapter.evm.provider.EvmSettings;
 import network.wcn.adapter.evm.provider.Providers;
 import network.wcn.adapter.evm.provider.Queries;
 import network.wcn.adapter.evm.rpc.Hex;
@@ -71,6 +73,16 @@ class UntrustedProvidersIT extends EvmFaultFixture {
     assertEquals(owner.view(), twoOf(faulty.url(), chain.httpUrl(), chain.webSocketUrl()).view());
     await().until(() -> disagrees(faulty.url()));
     assertFalse(disagrees(chain.httpUrl()));
+  }
+
+  @Test
+  void onlyOneProviderOfARealChainNeedsTheOtherOperators() {
+    faulty.change("eth_chainId", _ -> TextNode.valueOf("0xa"));
+    var optimism = EvmSettings.of(List.of(faulty.url()), OptionalLong.empty(), Optional.empty());
+
+    assertTrue(reader(contract, optimism).trustsOneProvider());
+    assertFalse(reader(contract, chain.httpUrl()).trustsOneProvider());
+    assertFalse(twoOf(chain.httpUrl(), chain.webSocketUrl()).trustsOneProvider());
   }
 
   @Test

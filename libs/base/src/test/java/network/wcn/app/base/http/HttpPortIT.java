@@ -76,6 +76,12 @@ class HttpPortIT {
     assertEquals(status, response.statusCode());
   }
 
+  @Test
+  void aHealthCheckMayUseHead() throws Exception {
+    assertEquals(200, request("HEAD", "/health/live").statusCode());
+    assertEquals(503, request("HEAD", "/health/ready").statusCode());
+  }
+
   @Tag("liveness")
   @Test
   void theProcessSaysThatItRuns() throws Exception {
