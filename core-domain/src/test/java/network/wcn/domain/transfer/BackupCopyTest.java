@@ -35,27 +35,30 @@ class BackupCopyTest {
   }
 
   private static BackupCopy without(Integer... failed) {
-    return BackupCopy.of(THREE, SHARD, Set.of(failed), NOW).orElseThrow();
+    BackupCopy copy = new BackupCopy(SHARD, NOW);
+    assertTrue(copy.beginPass(THREE, Set.of(failed)).isPresent());
+    return copy;
   }
 
   @Test
   void eachStateOfARecordIsKeptOnce() {
     BackupCopy copy = without();
-    assertTrue(copy.toStore(KEY, value("a", 1)).isPresent());
-    assertFalse(copy.toStore(KEY, value("a", 1)).isPresent());
-    assertTrue(copy.toStore(KEY, value("b", 1)).isPresent());
+    assertTrue(copy.toStore(0, KEY, value("a", 1)).isPresent());
+    assertFalse(copy.toStore(1, KEY, value("a", 1)).isPresent());
+    assertTrue(copy.toStore(2, KEY, value("b", 1)).isPresent());
   }
 
   @Test
   void anOldValueThatOneReplicaHasIsKept() {
     BackupCopy copy = without(1);
-    assertEquals(Map.of(0, SHARD, 2, SHARD), copy.sources());
-    assertTrue(copy.toStore(KEY, value("a", 48)).isPresent());
+    assertEquals(
+        Map.of(0, SHARD, 2, SHARD), copy.beginPass(THREE, Set.of(1)).orElseThrow().sources());
+    assertTrue(copy.toStore(2, KEY, value("a", 48)).isPresent());
   }
 
   @Test
   void thereIsNoBackupWithoutAMajority() {
-    assertEquals(Optional.empty(), BackupCopy.of(THREE, SHARD, Set.of(0, 1), NOW));
+    assertEquals(Optional.empty(), new BackupCopy(SHARD, NOW).beginPass(THREE, Set.of(0, 1)));
   }
 
   @Test
@@ -63,7 +66,7 @@ class BackupCopyTest {
     ShardSet part = BackupCopy.parts().getFirst();
     Keyspace four = Keyspace.of(Placements.unlabelled(3, List.of(0, 1, 2, 3)), part);
     Map<Integer, ShardSet> sources =
-        BackupCopy.of(four, part, Set.of(), NOW).orElseThrow().sources();
+        new BackupCopy(part, NOW).beginPass(four, Set.of()).orElseThrow().sources();
     sources.forEach((slot, shards) -> assertTrue(four.holdsAll(slot, shards)));
     assertEquals(3 * part.count(), sources.values().stream().mapToInt(ShardSet::count).sum());
   }

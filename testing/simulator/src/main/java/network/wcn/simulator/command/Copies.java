@@ -1,5 +1,6 @@
 package network.wcn.simulator.command;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,22 +8,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import network.wcn.client.internal.Failures;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.atomic.log.KeyReads;
 import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
-import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.map.MapState;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
@@ -112,25 +114,32 @@ final class Copies {
   }
 
   private static SimulatedStore backUpAndRestore(World world, ClusterView view) {
-    Keyspace keyspace = view.primary();
     BackupCopy backup =
-        BackupCopy.of(
-                keyspace, SimulatedKeys.scope(world.settings), Set.of(), world.clocks.unixSeconds())
-            .orElseThrow();
-    SimulatedDatabase restored = new SimulatedDatabase(world, /* runsReference= */ false);
-    for (Map.Entry<Integer, ShardSet> source : backup.sources().entrySet()) {
-      List<SimulatedDatabase.ExportedRecord> records =
-          world
-              .operator(source.getKey())
-              .database
-              .export(key -> source.getValue().contains(ShardId.of(key.key())));
-      restored.loadIgnoringSpace(
-          records.stream()
-              .flatMap(each ->
-                  backup.toStore(each.key(), each.record()).stream()
-                      .map(kept -> new SimulatedDatabase.ExportedRecord(each.key(), kept)))
-              .toList());
+        new BackupCopy(SimulatedKeys.scope(world.settings), world.clocks.unixSeconds());
+    List<SimulatedDatabase.ExportedRecord> file = new ArrayList<>();
+    BiConsumer<RecordKey, StoredRecord> append =
+        (key, record) -> file.add(new SimulatedDatabase.ExportedRecord(key, record));
+    while (!backup.isDone()) {
+      backup
+          .beginPass(view.primary(), Set.of())
+          .orElseThrow()
+          .sources()
+          .forEach((slot, shards) -> {
+            for (SimulatedDatabase.ExportedRecord each :
+                world
+                    .operator(slot)
+                    .database
+                    .export(key -> shards.contains(ShardId.of(key.key())))) {
+              backup
+                  .toStore(slot, each.key(), each.record())
+                  .ifPresent(kept -> append.accept(each.key(), kept));
+            }
+          });
+      backup.endPass();
     }
+    backup.completions().forEach(append);
+    SimulatedDatabase restored = new SimulatedDatabase(world, /* runsReference= */ false);
+    restored.loadIgnoringSpace(file);
     return restored.store;
   }
 

@@ -1,14 +1,19 @@
 package network.wcn.app.node.service.transfer;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.Timer;
@@ -54,8 +59,8 @@ public final class NetworkReader implements AutoCloseable {
   private final TransferTimeouts timeouts =
       new TransferTimeouts(TransferTimeouts.SHARD_COPY_TIMEOUT, ticker);
   private final Timer timer = new Timer();
-  private final Map<LinkTarget, RpcLink> links = new HashMap<>();
-  private final Map<Integer, String> failures = new TreeMap<>();
+  private final Map<LinkTarget, RpcLink> links = new ConcurrentHashMap<>();
+  private final Map<Integer, String> failures = new ConcurrentSkipListMap<>();
 
   /**
    * Creates a reader.
@@ -76,29 +81,48 @@ public final class NetworkReader implements AutoCloseable {
   }
 
   /**
-   * Passes every record to {@code receiver} at least once.
+   * Passes every record to {@code receiver} at least once. Calls come from several threads, but one
+   * at a time.
    *
    * @param progress receives the percentage that is done
-   * @throws TransferException if a shard has no quorum
+   * @throws TransferException if a shard has no quorum, or a key cannot be read whole
    */
   public void read(Consumer<DataItem.Frame> receiver, IntConsumer progress) {
     List<ShardSet> parts = BackupCopy.parts();
     ClusterView view = currentView();
     for (int partIndex = 0; partIndex < parts.size(); partIndex++) {
-      Deadline deadline = Deadline.after(ticker, QUORUM_TIMEOUT);
-      while (!tryRead(view, parts.get(partIndex), receiver)) {
-        if (deadline.hasPassed(ticker) || Thread.currentThread().isInterrupted()) {
+      BackupCopy copy = new BackupCopy(parts.get(partIndex), WallClock.system().unixSeconds());
+      while (!copy.isDone()) {
+        if (copy.isStuck()) {
           throw new TransferException(
-              "too few replicas answer, so records would be missing: "
-                  + String.join("; ", failures.values())
-                  + ". wcn network status shows why, and what to do");
+              "a key changes so fast that its replicas never show the same state, so it could be torn."
+                  + " Repeat the backup when wcn network status --wait has returned, or under less load");
         }
-        LockSupport.parkNanos(RETRY_PAUSE.toNanos());
-        failures.clear();
-        view = currentView();
+        view = runPass(view, copy, receiver);
       }
+      copy.completions().forEach((key, record) -> receiver.accept(DataItem.Frame.of(key, record)));
       progress.accept(100 * (partIndex + 1) / parts.size());
     }
+  }
+
+  /** Runs the copy's next pass until it succeeds, and returns the view that it has used. */
+  private ClusterView runPass(
+      ClusterView known, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
+    ClusterView view = known;
+    Deadline deadline = Deadline.after(ticker, QUORUM_TIMEOUT);
+    while (!tryPass(view, copy, receiver)) {
+      if (deadline.hasPassed(ticker) || Thread.currentThread().isInterrupted()) {
+        throw new TransferException(
+            "too few replicas answer, so records would be missing: "
+                + String.join("; ", failures.values())
+                + ". wcn network status shows why, and what to do");
+      }
+      LockSupport.parkNanos(RETRY_PAUSE.toNanos());
+      failures.clear();
+      view = currentView();
+    }
+    copy.endPass();
+    return view;
   }
 
   private ClusterView currentView() {
@@ -110,37 +134,59 @@ public final class NetworkReader implements AutoCloseable {
     return accepted.view();
   }
 
-  private boolean tryRead(ClusterView view, ShardSet shards, Consumer<DataItem.Frame> receiver) {
-    Optional<BackupCopy> copy;
+  private boolean tryPass(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
+    Optional<BackupCopy.Pass> pass;
     do {
-      copy =
-          BackupCopy.of(
-              view.primary(), shards, failures.keySet(), WallClock.system().unixSeconds());
-    } while (copy.isPresent() && !tryCopy(view, copy.get(), receiver));
-    return copy.isPresent();
+      pass = copy.beginPass(view.primary(), failures.keySet());
+    } while (pass.isPresent() && !trySources(view, pass.get(), copy, receiver));
+    return pass.isPresent();
   }
 
-  private boolean tryCopy(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
-    for (Map.Entry<Integer, ShardSet> source : copy.sources().entrySet()) {
-      int slot = source.getKey();
-      try {
-        new ShardReader(
-                anyNodeOf(view, slot),
-                view.contract().keyspaceVersion(),
-                ShardReader.Scope.ALL,
-                timeouts,
-                ticker)
-            .read(
-                source.getValue(),
-                (_, key, record) ->
-                    copy.toStore(key, record)
-                        .ifPresent(kept -> receiver.accept(DataItem.Frame.of(key, kept))));
-      } catch (ShardReader.MissedException e) {
-        recordFailure(view, slot, e);
-        return false;
-      }
+  private boolean trySources(
+      ClusterView view, BackupCopy.Pass pass, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
+    Predicate<Map.Entry<Integer, ShardSet>> trySource =
+        source -> trySource(view, source.getKey(), source.getValue(), copy, receiver);
+    if (!pass.isSimultaneous()) {
+      return pass.sources().entrySet().stream().allMatch(trySource);
     }
-    return true;
+    try (ExecutorService threads =
+        Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("backup-source").factory())) {
+      List<CompletableFuture<Boolean>> reads =
+          pass.sources().entrySet().stream()
+              .map(source -> CompletableFuture.supplyAsync(() -> trySource.test(source), threads))
+              .toList();
+      return reads.stream().map(CompletableFuture::join).reduce(true, Boolean::logicalAnd);
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  private boolean trySource(
+      ClusterView view,
+      int slot,
+      ShardSet shards,
+      BackupCopy copy,
+      Consumer<DataItem.Frame> receiver) {
+    try {
+      new ShardReader(
+              anyNodeOf(view, slot),
+              view.contract().keyspaceVersion(),
+              ShardReader.Scope.ALL,
+              timeouts,
+              ticker)
+          .read(
+              shards,
+              (_, key, record) -> {
+                synchronized (copy) {
+                  copy.toStore(slot, key, record)
+                      .ifPresent(kept -> receiver.accept(DataItem.Frame.of(key, kept)));
+                }
+              });
+      return true;
+    } catch (ShardReader.MissedException e) {
+      recordFailure(view, slot, e);
+      return false;
+    }
   }
 
   private void recordFailure(ClusterView view, int slot, ShardReader.MissedException failure) {
