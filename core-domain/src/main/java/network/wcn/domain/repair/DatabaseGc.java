@@ -3,6 +3,7 @@ package network.wcn.domain.repair;
 import java.util.Optional;
 import network.wcn.domain.record.GcCutoff;
 import network.wcn.domain.record.Retention;
+import network.wcn.domain.replica.Provenance;
 
 /**
  * The database's side of repair: decides how far GC may go, which node runs the repairs, and when
@@ -175,6 +176,7 @@ public final class DatabaseGc {
         isCallerLeader,
         Optional.empty(),
         missed.read(),
-        Optional.empty());
+        Optional.empty(),
+        Provenance.NONE);
   }
 }

@@ -9,6 +9,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.replica.Provenance;
 
 /**
  * The reply to a {@link RepairRequest}. A request that asks for no data is answered with the {@link
@@ -36,6 +37,7 @@ public sealed interface RepairReply {
    * @param releases the database's releases, which it adds before it replies
    * @param missed the shards in which nodes have reported missed writes that are not fetched yet
    * @param loss why the database is incomplete, if it is. It adds this before it replies
+   * @param provenance the past of its records, which it adds too
    */
   record Status(
       long generation,
@@ -46,7 +48,8 @@ public sealed interface RepairReply {
       boolean isCallerLeader,
       Optional<ServerReleases> releases,
       MissedShards missed,
-      Optional<Loss> loss)
+      Optional<Loss> loss,
+      Provenance provenance)
       implements RepairReply {
     public Status(
         long generation,
@@ -64,7 +67,8 @@ public sealed interface RepairReply {
           isCallerLeader,
           Optional.empty(),
           MissedShards.NONE,
-          Optional.empty());
+          Optional.empty(),
+          Provenance.NONE);
     }
 
     public Status withReleases(ServerReleases own) {
@@ -77,10 +81,11 @@ public sealed interface RepairReply {
           isCallerLeader,
           Optional.of(own),
           missed,
-          loss);
+          loss,
+          provenance);
     }
 
-    public Status withLoss(Optional<Loss> own) {
+    public Status withLoss(Optional<Loss> own, Provenance ofRecords) {
       return new Status(
           generation,
           gcHorizonSeconds,
@@ -90,7 +95,8 @@ public sealed interface RepairReply {
           isCallerLeader,
           releases,
           missed,
-          own);
+          own,
+          ofRecords);
     }
 
     /**

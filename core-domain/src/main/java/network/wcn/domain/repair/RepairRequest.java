@@ -17,6 +17,11 @@ public sealed interface RepairRequest {
   record GetStatus() implements RepairRequest {}
 
   /**
+   * Makes the database remember an accepted loss, before it gets records that date from after it.
+   */
+  record InheritLoss(long sinceUnixMicros) implements RepairRequest {}
+
+  /**
    * Asks for the status at the start of a session. The peer refuses if its clock differs too much
    * from the given time.
    */

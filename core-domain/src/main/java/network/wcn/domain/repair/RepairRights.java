@@ -49,6 +49,8 @@ public final class RepairRights {
           refuseUnlessShared(read.range(), view.primary(), slots, ownSlot);
       case RepairRequest.RepairNow unused ->
           refuseUnless(isPrivate, "only its own operator may start a repair");
+      case RepairRequest.InheritLoss unused ->
+          Optional.of("only its own nodes may change a database");
       case RepairRequest.Store unused -> Optional.of("only its own nodes may change a database");
       case RepairRequest.CheckIn unused -> Optional.of("only its own nodes may change a database");
     };

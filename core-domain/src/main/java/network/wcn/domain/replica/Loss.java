@@ -16,8 +16,6 @@ public record Loss(Cause cause, long sinceUnixMicros) {
      */
     RESTORED,
     /** It has lost files or records, is a copy or a snapshot, or was declared incomplete. */
-    LOST,
-    /** Its owner has forced it online. It serves reads, but may lack what it has never deleted. */
-    RELEASED
+    LOST
   }
 }

@@ -26,6 +26,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.replica.ReplicaEvent.DatabaseChecked;
 import network.wcn.domain.replica.ReplicaEvent.Distrusted;
 import network.wcn.domain.replica.ReplicaEvent.Imported;
+import network.wcn.domain.replica.ReplicaEvent.LossInherited;
 import network.wcn.domain.replica.ReplicaEvent.Lost;
 import network.wcn.domain.replica.ReplicaEvent.NetworkProbed;
 import network.wcn.domain.replica.ReplicaEvent.OwnershipAnswered;
@@ -115,6 +116,7 @@ public final class Replica {
       MissingShards missing,
       Loss.Cause cause,
       DroppedShards dropped,
+      Provenance provenance,
       OptionalLong keyspaceVersion) {
     Contents {
       if ((phase == COMPLETE || phase == RELEASED) != missing.shards().isEmpty()) {
@@ -123,6 +125,7 @@ public final class Replica {
       }
       // A shard that awaits a rebuild is tracked as missing, not as dropped.
       dropped = dropped.without(missing.shards());
+      provenance = phase == RELEASED ? provenance.withAcceptedLoss(missing.since()) : provenance;
     }
   }
 
@@ -170,7 +173,17 @@ public final class Replica {
             missing,
             cause,
             dropped,
+            Provenance.NONE,
             OptionalLong.empty()));
+  }
+
+  /** Returns this state with the provenance that was saved with it. */
+  public Replica with(Provenance next) {
+    return new Replica(
+        access,
+        writePhase,
+        new Contents(
+            dataPhase(), missing(), contents.cause, dropped(), next, contents.keyspaceVersion));
   }
 
   /**
@@ -195,8 +208,12 @@ public final class Replica {
 
       // Data: which shards may lack acknowledged writes?
       case Lost(long nowUnixMicros) -> markLost(ShardSet.ALL, nowUnixMicros);
-      case Restored(long nowUnixMicros) ->
-          markLost(ShardSet.ALL, nowUnixMicros).withCause(Loss.Cause.RESTORED);
+      case Restored restore ->
+          markLost(ShardSet.ALL, restore.nowUnixMicros())
+              .withCause(Loss.Cause.RESTORED)
+              .with(provenance().after(restore));
+      case LossInherited(long sinceUnixMicros) ->
+          with(provenance().withAcceptedLoss(sinceUnixMicros));
       case Distrusted unused when dataPhase() == NEW -> this;
       case Distrusted(long nowUnixMicros) ->
           markLost(ShardSet.ALL, nowUnixMicros)
@@ -281,21 +298,29 @@ public final class Replica {
     return new Replica(
         access,
         writePhase,
-        new Contents(dataPhase().moveTo(next), missing, contents.cause, dropped(), version));
+        new Contents(
+            dataPhase().moveTo(next), missing, contents.cause, dropped(), provenance(), version));
   }
 
   private Replica withCause(Loss.Cause cause) {
     return new Replica(
         access,
         writePhase,
-        new Contents(dataPhase(), missing(), cause, dropped(), contents.keyspaceVersion));
+        new Contents(
+            dataPhase(), missing(), cause, dropped(), provenance(), contents.keyspaceVersion));
   }
 
   private Replica withDropped(DroppedShards dropped) {
     return new Replica(
         access,
         writePhase,
-        new Contents(dataPhase(), missing(), contents.cause, dropped, contents.keyspaceVersion));
+        new Contents(
+            dataPhase(),
+            missing(),
+            contents.cause,
+            dropped,
+            provenance(),
+            contents.keyspaceVersion));
   }
 
   private Replica withAccess(ReplicaPhase next, long run, long untilMillis) {
@@ -399,11 +424,8 @@ public final class Replica {
     return contents.missing;
   }
 
-  /** Returns the loss that other replicas are told of: {@link #loss}, or one that was accepted. */
-  public Optional<Loss> reportedLoss() {
-    return dataPhase() == ReplicaPhase.RELEASED
-        ? Optional.of(new Loss(Loss.Cause.RELEASED, missing().since()))
-        : loss();
+  public Provenance provenance() {
+    return contents.provenance;
   }
 
   /** Returns whether the database has lost data, and its owner has not accepted that. */

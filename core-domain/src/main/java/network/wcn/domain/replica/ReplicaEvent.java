@@ -39,8 +39,15 @@ public sealed interface ReplicaEvent {
   /** The directory was copied or is outdated, or has lost files. */
   record Lost(long nowUnixMicros) implements ReplicaEvent {}
 
-  /** The owner has replaced the records with those of a backup. */
-  record Restored(long nowUnixMicros) implements ReplicaEvent {}
+  /**
+   * The owner has replaced the records with those of a backup.
+   *
+   * @param backupRoundSeconds see {@link Provenance}
+   */
+  record Restored(long nowUnixMicros, long backupRoundSeconds) implements ReplicaEvent {}
+
+  /** The database gets records among which values that were written until then may be missing. */
+  record LossInherited(long sinceUnixMicros) implements ReplicaEvent {}
 
   /**
    * The records have to be compared with the other replicas, although no write is known to be lost.

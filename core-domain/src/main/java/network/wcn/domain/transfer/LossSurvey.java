@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Loss;
 
 /**
@@ -25,6 +26,9 @@ import network.wcn.domain.replica.Loss;
  * </ul>
  *
  * <p>Any other replica has an <em>unaccepted</em> loss, and the rebuild waits for its owner.
+ *
+ * <p>Before such a rebuild ends, our database inherits the latest of those losses, so that later
+ * rebuilds do not take what it lacks for deleted ({@link ShardCopy}).
  */
 public final class LossSurvey {
   /** Stands for our own database where a slot is expected. */
@@ -36,12 +40,17 @@ public final class LossSurvey {
   private final SortedMap<Integer, Respondent> bySlot = new TreeMap<>();
   private long lastPollId;
 
+  /** The loss that our database has to inherit, and the one that it has confirmed. */
+  private long lossToInheritMicros;
+
+  private long inheritedLossMicros;
+
   /**
-   * A request for the repair status of a database.
+   * A request that a database answers with its repair status.
    *
    * @param source the slot of another operator; empty for our own database
    */
-  public record Poll(long id, OptionalInt source) {}
+  public record Poll(long id, OptionalInt source, RepairRequest request) {}
 
   /** What is known of one replica. */
   private static final class Respondent {
@@ -58,6 +67,9 @@ public final class LossSurvey {
 
     /** The latest loss that it has reported, even if it is complete by now. */
     Optional<Loss> latestLoss = Optional.empty();
+
+    /** The time of the latest accepted loss of records that it has reported; 0 if none. */
+    long acceptedLossMicros;
   }
 
   LossSurvey() {}
@@ -83,7 +95,13 @@ public final class LossSurvey {
         replica.isWanted = false;
         replica.isBeingAsked = true;
         replica.nextPollNanos = nowNanos + POLL_INTERVAL_NANOS;
-        polls.add(new Poll(++lastPollId, slot == OWN ? OptionalInt.empty() : OptionalInt.of(slot)));
+        polls.add(
+            new Poll(
+                ++lastPollId,
+                slot == OWN ? OptionalInt.empty() : OptionalInt.of(slot),
+                slot == OWN && lossToInheritMicros > inheritedLossMicros
+                    ? new RepairRequest.InheritLoss(lossToInheritMicros)
+                    : new RepairRequest.GetStatus()));
       }
     });
     return polls;
@@ -109,17 +127,41 @@ public final class LossSurvey {
     }
     replica.failures = 0;
     replica.answeredPollId = poll.id();
-    Optional<Loss> lasting = loss.filter(known -> known.cause() != Loss.Cause.RELEASED);
-    replica.isComplete = lasting.isEmpty();
+    replica.isComplete = loss.isEmpty();
     replica.hasUnacceptedLoss =
         loss.filter(known -> !isAccepted(known.cause(), mayHaveHadData)).isPresent();
-    replica.latestLoss = lasting.or(() -> replica.latestLoss);
+    replica.latestLoss = loss.or(() -> replica.latestLoss);
+    if (reply instanceof RepairReply.Status status) {
+      long restoredMicros =
+          loss.filter(known -> known.cause() == Loss.Cause.RESTORED)
+              .map(Loss::sinceUnixMicros)
+              .orElse(0L);
+      replica.acceptedLossMicros =
+          Math.max(restoredMicros, status.provenance().acceptedLossMicros());
+    }
+    if (poll.request() instanceof RepairRequest.InheritLoss(long sinceUnixMicros)) {
+      inheritedLossMicros = sinceUnixMicros;
+    }
+  }
+
+  /**
+   * Returns whether our database has inherited its own accepted loss and those of these operators.
+   * If not, its next poll asks it to.
+   */
+  boolean inheritLosses(List<Integer> slots) {
+    long latestMicros =
+        withOwn(slots).mapToLong(slot -> respondent(slot).acceptedLossMicros).reduce(0, Math::max);
+    if (latestMicros > lossToInheritMicros) {
+      lossToInheritMicros = latestMicros;
+      respondent(OWN).nextPollNanos = Long.MIN_VALUE;
+    }
+    return latestMicros <= inheritedLossMicros;
   }
 
   private static boolean isAccepted(Loss.Cause cause, boolean mayHaveHadData) {
     return switch (cause) {
       case EMPTY -> !mayHaveHadData;
-      case RESTORED, RELEASED -> true;
+      case RESTORED -> true;
       case LOST -> false;
     };
   }

@@ -1,5 +1,7 @@
 package network.wcn.domain.transfer;
 
+import network.wcn.domain.repair.RepairRequest;
+import java.util.stream.Stream;
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayDeque;
@@ -35,6 +37,10 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * compatible mode that a majority lacks. The local database may have been restored to a time before
  * their deletes, whose tombstones it had confirmed.
  *
+ * <p>After an accepted loss, absence can also mean "lost". So every copy passes the sources' latest
+ * accepted loss on to the local database, and <b>a value is removed only if a majority has had it
+ * since that loss</b>: it was written later, or a later round of repair has confirmed it.
+ *
  * <p>Not thread-safe.
  *
  * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
@@ -48,12 +54,13 @@ public final class ShardCopy {
   private final Set<Long> sentKeyHashes = new HashSet<>();
   private final long nowUnixSeconds;
 
-  /** The sweep removes only values that were a day old at this Unix time. */
-  private long sweptUpToSeconds;
+  /** The sources may have lost the values up to this version. */
+  private RecordVersion lostUpTo = RecordVersion.NONE;
 
-  /** The sweep removes only values that were written after this. */
-  private RecordVersion sweptAfter = RecordVersion.NONE;
+  /** A majority had all local values that were a day old at this Unix time. */
+  private long roundSeconds;
 
+  private OptionalInt silentSource = OptionalInt.empty();
   private int missingStatusCount;
   private boolean isSettlingDisputes;
 
@@ -78,7 +85,6 @@ public final class ShardCopy {
   public ShardCopy(Attempt attempt, boolean isNative, long nowUnixSeconds) {
     this.attempt = attempt;
     this.nowUnixSeconds = nowUnixSeconds;
-    this.sweptUpToSeconds = nowUnixSeconds;
     ShardTransfer transfer = attempt.transfer();
     boolean isSingle =
         attempt.isPartial() || transfer.replaced().stream().anyMatch(attempt.sources()::contains);
@@ -99,27 +105,39 @@ public final class ShardCopy {
   }
 
   /**
-   * Takes the statuses of the replicas on which a sweep relies. Call this before the first pass.
+   * Takes the statuses of our own database and of the replicas on which the copy relies. Call this
+   * before the first pass.
    *
-   * <p>A replica that was forced online may lack a value that nobody has deleted. Its lack counts
-   * only for values that were written after its loss, and up to its GC horizon, by which it had
-   * received what the others had.
+   * @return what our database has to confirm before that pass
    */
-  public void readStatuses(IntFunction<RepairReply> statusOfSlot) {
-    if (!sweeps) {
-      return;
+  public Optional<RepairRequest> readStatuses(RepairReply own, IntFunction<RepairReply> statusOfSlot) {
+    if (isPartial()) {
+      return Optional.empty();
+    }
+    if (own instanceof RepairReply.Status status) {
+      roundSeconds = status.provenance().roundOfRecords(status.history().roundSeconds());
     }
     List<Integer> slots =
-        attempt.sources().isEmpty() ? attempt.transfer().others() : attempt.sources();
+        Stream.concat(attempt.sources().stream(), attempt.emptySlots().stream()).distinct().toList();
     missingStatusCount = Math.min(slots.size(), attempt.transfer().majority());
     for (int slot : slots) {
       RepairReply reply = statusOfSlot.apply(slot);
-      missingStatusCount -= reply instanceof RepairReply.Failed ? 0 : 1;
-      if (reply instanceof RepairReply.Status status && status.loss().isPresent()) {
-        sweptUpToSeconds = Math.min(sweptUpToSeconds, status.gcHorizonSeconds());
-        sweptAfter = sweptAfter.max(new RecordVersion(status.loss().get().sinceUnixMicros()));
+      boolean isSource = attempt.sources().contains(slot);
+      // An operator that was empty may have lost its disk since then, and its provenance with it.
+      boolean isMissing =
+          reply instanceof RepairReply.Failed
+              || (!isSource && reply instanceof RepairReply.Status status && status.loss().isPresent());
+      missingStatusCount -= isMissing ? 0 : 1;
+      if (isMissing && isSource) {
+        silentSource = OptionalInt.of(slot);
+      }
+      if (reply instanceof RepairReply.Status status) {
+        lostUpTo = lostUpTo.max(new RecordVersion(status.provenance().acceptedLossMicros()));
       }
     }
+    return lostUpTo.isNone()
+        ? Optional.empty()
+        : Optional.of(new RepairRequest.InheritLoss(lostUpTo.micros()));
   }
 
   /** Returns the passes that every copy runs, in order. */
@@ -198,11 +216,24 @@ public final class ShardCopy {
             || tally.filter(votes -> votes.isOutvoted(keyHash)).isPresent();
     return isDeleted
             && local.isLive(nowUnixSeconds)
-            && missingStatusCount <= 0
-            && local.valueVersion().isAfter(sweptAfter)
-            && Retention.isDayOld(local, sweptUpToSeconds)
+            && Retention.isDayOld(local, nowUnixSeconds)
+            && cannotHaveBeenLost(local)
         ? Optional.of(StoredRecord.tombstone(local.version().next()))
         : Optional.empty();
+  }
+
+  private boolean cannotHaveBeenLost(RecordHeader local) {
+    boolean isConfirmedSinceLoss =
+        roundSeconds > lostUpTo.unixSeconds() + Retention.LEEWAY_SECONDS
+            && Retention.isDayOld(local, roundSeconds);
+    return silentSource.isEmpty()
+        && missingStatusCount <= 0
+        && (local.valueVersion().isAfter(lostUpTo) || isConfirmedSinceLoss);
+  }
+
+  /** Returns a source that has sent no status. The copy fails there, once all passes have run. */
+  public OptionalInt silentSource() {
+    return silentSource;
   }
 
   /** Returns why a rebuild may not count this copy, once all passes have run. */

@@ -116,15 +116,22 @@ public final class TransferSchedule {
    *
    * @param isPartial whether the single source sends what it has, even if its database is
    *     incomplete
+   * @param emptySlots the operators that are known to hold nothing
    */
-  public record Attempt(int id, ShardTransfer transfer, List<Integer> sources, boolean isPartial) {
+  public record Attempt(
+      int id,
+      ShardTransfer transfer,
+      List<Integer> sources,
+      boolean isPartial,
+      List<Integer> emptySlots) {
     public Attempt {
       sources = List.copyOf(sources);
+      emptySlots = List.copyOf(emptySlots);
     }
 
     /** Creates an attempt whose sources have to be complete. */
     public Attempt(int id, ShardTransfer transfer, List<Integer> sources) {
-      this(id, transfer, sources, /* isPartial= */ false);
+      this(id, transfer, sources, /* isPartial= */ false, List.of());
     }
 
     public ShardSet shards() {
@@ -243,7 +250,7 @@ public final class TransferSchedule {
       }
       TransferTask.Choice choice = task.choose(nowNanos);
       if (!choice.slots().isEmpty()) {
-        newAttempts.add(begin(task, choice.slots(), choice.isPartial()));
+        newAttempts.add(begin(task, choice.slots(), choice.isPartial(), task.emptySlots(nowNanos)));
       } else if (task.mayEndWithoutMajority()) {
         complete(task);
       } else {
@@ -252,15 +259,19 @@ public final class TransferSchedule {
       }
     }
     if (!toSweep.isEmpty()) {
-      newAttempts.add(begin(TransferTask.merged(toSweep), List.of(), /* isPartial= */ false));
+      List<Integer> emptySlots =
+          toSweep.stream().flatMap(task -> task.emptySlots(nowNanos).stream()).distinct().toList();
+      newAttempts.add(
+          begin(TransferTask.merged(toSweep), List.of(), /* isPartial= */ false, emptySlots));
     }
     return newAttempts;
   }
 
-  private Attempt begin(TransferTask task, List<Integer> sourceSlots, boolean isPartial) {
+  private Attempt begin(
+      TransferTask task, List<Integer> sourceSlots, boolean isPartial, List<Integer> emptySlots) {
     sourceSlots.forEach(slot -> source(slot).beginCopy());
     inFlight.put(++lastAttemptId, new Running(task, sourceSlots, isPartial));
-    return new Attempt(lastAttemptId, task.transfer, sourceSlots, isPartial);
+    return new Attempt(lastAttemptId, task.transfer, sourceSlots, isPartial, emptySlots);
   }
 
   /** Returns how many shards are being copied from more than one operator. */

@@ -126,7 +126,16 @@ final class TransferTask {
    * loss does not count, because each of its writes also went to a majority of the old replicas.
    */
   boolean mayEndWithoutMajority() {
-    return hasReadAllWithoutMajority() && losses.withUnacceptedLoss(transfer.others()).isEmpty();
+    return hasReadAllWithoutMajority()
+        && losses.withUnacceptedLoss(transfer.others()).isEmpty()
+        && losses.inheritLosses(transfer.others());
+  }
+
+  /** Returns the operators that count as sources without being read, because they hold nothing. */
+  List<Integer> emptySlots(long nowNanos) {
+    return transfer.others().stream()
+        .filter(slot -> sources.apply(slot).lacksAllOldValues(nowNanos))
+        .toList();
   }
 
   /**

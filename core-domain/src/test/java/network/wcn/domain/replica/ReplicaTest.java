@@ -101,7 +101,7 @@ class ReplicaTest {
   @Test
   void theLatestLossOrRestoreIsTheCause() {
     ReplicaEvent lost = new ReplicaEvent.Lost(NOW);
-    ReplicaEvent restored = new ReplicaEvent.Restored(NOW);
+    ReplicaEvent restored = new ReplicaEvent.Restored(NOW, /* backupRoundSeconds= */ 0);
     ReplicaEvent progress = new ReplicaEvent.RebuildReported(CREATED.missing());
     ReplicaEvent refill = new ReplicaEvent.RebuildReported(MissingShards.all(NOW + 9));
 
@@ -109,6 +109,29 @@ class ReplicaTest {
     assertEquals(Loss.Cause.RESTORED, causeAfter(lost, restored, progress));
     assertEquals(Loss.Cause.LOST, causeAfter(restored, lost));
     assertEquals(Loss.Cause.LOST, causeAfter(restored, refill));
+  }
+
+  @Test
+  void anAcceptedLossOutlastsLaterRebuilds() {
+    Replica rebuilt =
+        CREATED
+            .on(new ReplicaEvent.Released())
+            .on(new ReplicaEvent.Lost(NOW + 9))
+            .on(new ReplicaEvent.LossInherited(1))
+            .on(new ReplicaEvent.Imported());
+
+    assertEquals(CREATED.missing().since(), rebuilt.provenance().acceptedLossMicros());
+  }
+
+  @Test
+  void aRoundBeforeARestoreSaysNothingAboutTheRestoredRecords() {
+    Provenance restored =
+        CREATED
+            .on(new ReplicaEvent.Restored(500_000_000, /* backupRoundSeconds= */ 100))
+            .provenance();
+
+    assertEquals(100, restored.roundOfRecords(499));
+    assertEquals(501, restored.roundOfRecords(501));
   }
 
   @Test

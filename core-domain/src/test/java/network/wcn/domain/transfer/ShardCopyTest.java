@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import network.wcn.domain.replica.Provenance;
+import network.wcn.domain.repair.RepairRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -195,7 +197,7 @@ class ShardCopyTest {
   void onlyAPartialCopyOrOurOwnSweepReadsAnIncompleteDatabase() {
     ShardTransfer lost =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true), isNative, NOW);
+    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true, List.of()), isNative, NOW);
     ShardCopy whole = copy(Purpose.REFILL, 3);
 
     assertTrue(partial.isPartial());
@@ -218,38 +220,61 @@ class ShardCopyTest {
     assertEquals(Optional.empty(), copy.toStore(copy.passes().get(2), other, old));
   }
 
-  @ParameterizedTest
-  @CsvSource({"2000, 1000, false", "2000, 1, true", "14, 1, false"})
-  void aReplicaThatWasForcedOnlineProvesADeleteOnlyFromItsLossToItsGcHorizon(
-      long lossHoursAgo, long hoursAgo, boolean isRemoved) {
-    RepairReply released =
-        new RepairReply.Status(
-                1,
-                NOW - hoursAgo * HOUR,
-                new DatabaseGc(GcState.lastUsedAt(0), 1).status().history(),
-                RepairProgress.NONE,
-                DatabaseGc.Health.OK,
-                /* isCallerLeader= */ false)
-            .withLoss(
-                Optional.of(
-                    new Loss(Loss.Cause.RELEASED, (NOW - lossHoursAgo * HOUR) * 1_000_000)));
+  private static RepairReply statusWith(Provenance provenance) {
+    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(Optional.empty(), provenance);
+  }
+
+  private static long microsAgo(long hours) {
+    return (NOW - hours * HOUR) * 1_000_000;
+  }
+
+  /** The value is 72 hours old, and no source has a GC horizon, as after an upgrade. */
+  @ParameterizedTest(name = "{3}")
+  @CsvSource({
+    "100, 999, true,  a value that was written after the loss was deleted",
+    "50,  60,  false, an earlier one may have been lost",
+    "50,  40,  true,  unless a round has confirmed it since",
+    "70,  60,  false, which a round does only for values that are a day old",
+  })
+  void afterAnAcceptedLossAValueIsRemovedOnlyIfAMajorityHasHadItSince(
+      long lossHoursAgo, long roundHoursAgo, boolean isRemoved, String why) {
+    RepairReply own = statusWith(new Provenance(0, NOW, NOW - roundHoursAgo * HOUR));
+    RepairReply source = statusWith(new Provenance(microsAgo(lossHoursAgo), 0, 0));
     ShardCopy copy = copy(Purpose.REFILL, 3);
 
-    copy.readStatuses(_ -> released);
+    var _ = copy.readStatuses(own, slot -> slot == 2 ? source : statusWith(Provenance.NONE));
 
     assertEquals(
-        isRemoved, copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent());
+        isRemoved, copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent(), why);
   }
 
   @Test
-  void aRebuildRemovesNothingWithoutTheStatusesOfItsSources() {
-    ShardCopy copy = copy(Purpose.REFILL, 3);
+  void aJoinerInheritsTheLatestLossOfItsSources() {
+    Optional<RepairRequest> request =
+        copy(Purpose.JOIN, 3).readStatuses(statusWith(Provenance.NONE), slot -> statusWith(new Provenance(microsAgo(slot), 0, 0)));
 
-    copy.readStatuses(_ -> new RepairReply.Failed("down"));
+    assertEquals(Optional.of(new RepairRequest.InheritLoss(microsAgo(1))), request);
+  }
+
+  @Test
+  void theLossOfAReplicaThatIsEmptyCountsToo() {
+    ShardTransfer lost = new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
+    ShardCopy copy = new ShardCopy(new Attempt(1, lost, List.of(1), false, List.of(2)), isNative, NOW);
+
+    var _ = copy.readStatuses(statusWith(Provenance.NONE), slot -> statusWith(slot == 2 ? new Provenance(microsAgo(1), 0, 0) : Provenance.NONE));
+
+    assertEquals(Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
+  }
+
+  @Test
+  void aRebuildRemovesNothingWithoutTheStatusOfEachSource() {
+    ShardCopy copy = copy(Purpose.REFILL, 4);
+    RepairReply status = statusWith(Provenance.NONE);
+
+    var _ = copy.readStatuses(status, slot -> slot == 4 ? new RepairReply.Failed("down") : status);
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
-    assertEquals(
-        Optional.of("too few of the other replicas have sent their status"), copy.problem());
+    assertEquals(OptionalInt.of(4), copy.silentSource());
   }
 }

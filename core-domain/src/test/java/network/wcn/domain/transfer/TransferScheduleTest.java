@@ -22,7 +22,9 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.replica.Provenance;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.transfer.TransferSchedule.FailureKind;
 import network.wcn.domain.transfer.TransferSchedule.Finding;
@@ -47,6 +49,9 @@ class TransferScheduleTest {
   /** Why our database and the others are incomplete, by slot. The rest are complete. */
   private final Map<Integer, Loss> losses = new HashMap<>();
 
+  /** The latest loss that each database was asked to inherit, by slot. */
+  private final Map<Integer, Long> inheritedLosses = new HashMap<>();
+
   private boolean hasHadData = true;
 
   private void lose(Loss.Cause cause, int... slots) {
@@ -56,6 +61,9 @@ class TransferScheduleTest {
   private void answerPolls(TransferSchedule schedule, Map<Integer, FailureKind> misses) {
     for (LossSurvey.Poll poll : schedule.nextPolls(now)) {
       int slot = poll.source().orElse(OWN);
+      if (poll.request() instanceof RepairRequest.InheritLoss(long sinceUnixMicros)) {
+        inheritedLosses.put(slot, sinceUnixMicros);
+      }
       schedule.pollEnded(
           poll,
           misses.get(slot) == FailureKind.FAILED
@@ -66,7 +74,7 @@ class TransferScheduleTest {
   }
 
   static RepairReply statusWith(Optional<Loss> loss) {
-    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(loss);
+    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(loss, Provenance.NONE);
   }
 
   private static ShardTransfer transfer(int shard, OptionalInt replaced, Integer... others) {
@@ -295,6 +303,19 @@ class TransferScheduleTest {
 
     assertTrue(schedule.isComplete());
     assertEquals(List.of(1, 2), parts);
+  }
+
+  @Test
+  void aRebuildWithoutAMajorityEndsOnlyOnceTheDatabaseHasInheritedTheLatestLoss() {
+    losses.put(OWN, new Loss(Loss.Cause.RESTORED, 5));
+    losses.put(1, new Loss(Loss.Cause.RESTORED, 9));
+    losses.put(2, new Loss(Loss.Cause.RESTORED, 7));
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+
+    run(schedule, 60, TWO_INCOMPLETE);
+
+    assertTrue(schedule.isComplete());
+    assertEquals(Map.of(OWN, 9L), inheritedLosses);
   }
 
   /** The owner may release this database instead of restoring it, and expects it to have all. */

@@ -7,10 +7,12 @@ import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Operation;
 import network.wcn.simulator.command.CommandWorkload;
 import network.wcn.simulator.fault.Faults;
+import network.wcn.simulator.fault.LateRestore;
 import network.wcn.simulator.fault.Outages;
 import network.wcn.simulator.fault.Recovery;
 import network.wcn.simulator.run.Conditions;
@@ -38,6 +40,7 @@ import network.wcn.simulator.world.World;
  *   <li>A majority with intact disks serves without help. Without one, no read is answered until
  *       the owners have restored or released the other replicas, and then reads resume.
  *   <li>A replica that cannot be rebuilt names the operators that it waits for.
+ *   <li>A backup that is restored after the recovery keeps its records ({@link LateRestore}).
  *   <li>The first write of a new network survives the failure of any one machine.
  * </ul>
  */
@@ -105,9 +108,14 @@ public final class OutageSimulation {
     for (int round = 0; round < 2; round++) {
       workAndSwitchOff();
     }
-    return commands.finish(
-        new SimulationReport(
-            workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
+    SimulationReport report =
+        commands.finish(
+            new SimulationReport(
+                workload.answered(), workload.failed(), world.directAnswers, world.nowNanos()));
+    if (random.nextInt(4) == 0) {
+      new LateRestore(world, outages, random).run();
+    }
+    return report;
   }
 
   private void startEmptyAndLoseOneMachine() {
@@ -284,6 +292,14 @@ public final class OutageSimulation {
       }
     }
     workload.pass(COPY_NANOS);
+    releaseLostDatabases();
+    // That may end a migration, and so make a replica of a joiner that has lost its copy.
+    if (IntStream.range(0, world.operators.size()).anyMatch(this::needsOwner)) {
+      releaseLostDatabases();
+    }
+  }
+
+  private void releaseLostDatabases() {
     List<Integer> waiting = outages.shuffledSlots().stream().filter(this::needsOwner).toList();
     waiting.forEach(this::requireExplanation);
     waiting.forEach(outages::forceOnline);

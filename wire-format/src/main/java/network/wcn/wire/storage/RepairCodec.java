@@ -62,13 +62,11 @@ public final class RepairCodec {
 
   public static Bytes encodeRequest(RepairRequest request) {
     return PostcardWriter.encode(out -> {
-      out.variant(
-          REQUESTS.indexOf(
-              request instanceof RepairRequest.GetMissed
-                  ? RepairRequest.Begin.class
-                  : request.getClass()));
+      out.variant(REQUESTS.indexOf(variantOf(request)));
       switch (request) {
         case RepairRequest.GetStatus unused -> {}
+        case RepairRequest.InheritLoss loss ->
+            Trailer.MAIN.write(out, Optional.of(loss.sinceUnixMicros()), PostcardWriter::u64);
         case RepairRequest.RepairNow unused -> {}
         case RepairRequest.Begin begin -> out.u64(begin.nowUnixSeconds());
         case RepairRequest.GetMissed missed -> {
@@ -109,10 +107,22 @@ public final class RepairCodec {
     });
   }
 
+  /** Two requests are trailers of others, which earlier releases answer with their status. */
+  private static Class<? extends RepairRequest> variantOf(RepairRequest request) {
+    return switch (request) {
+      case RepairRequest.GetMissed unused -> RepairRequest.Begin.class;
+      case RepairRequest.InheritLoss unused -> RepairRequest.GetStatus.class;
+      default -> request.getClass();
+    };
+  }
+
   public static RepairRequest decodeRequest(Bytes payload) {
     PostcardReader in = new PostcardReader(payload);
     return switch (in.variant(REQUESTS.size())) {
-      case 0 -> new RepairRequest.GetStatus();
+      case 0 ->
+          Trailer.MAIN
+              .<RepairRequest>read(in, body -> new RepairRequest.InheritLoss(body.u64()))
+              .orElseGet(RepairRequest.GetStatus::new);
       case 1 -> readBegin(in);
       case 2 -> new RepairRequest.Hash(readRange(in), in.u8(), in.u64(), in.u64());
       case 3 ->
@@ -164,7 +174,7 @@ public final class RepairCodec {
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
           RepairTrailer.of(Optional.of(status.history()), status.releases(), status.missed())
-              .withLoss(status.loss())
+              .withLoss(status.loss(), status.provenance())
               .write(out);
         }
         case RepairReply.Hashes hashes -> {
@@ -227,7 +237,8 @@ public final class RepairCodec {
         isCallerLeader,
         trailer.releases(),
         trailer.missed(),
-        trailer.lossAt(health));
+        trailer.lossAt(health),
+        trailer.provenance());
   }
 
   private static void writeLongKeys(PostcardWriter out, Map<Bytes, Long> hashes) {

@@ -13,6 +13,7 @@ import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.MissedShards;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.replica.Provenance;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
 import network.wcn.wire.postcard.PostcardWriter;
@@ -25,6 +26,7 @@ import network.wcn.wire.postcard.PostcardWriter;
  * @param missed in a check-in, the reported shards and the fetched mark
  * @param settledSeconds likewise one time for each peer
  * @param loss in a status, why the database is incomplete
+ * @param provenance in a status, the past of the records; not sent if there is none
  * @param hasLossField false in a check-in, and in a status of release 0.8.0
  */
 record RepairTrailer(
@@ -33,6 +35,7 @@ record RepairTrailer(
     MissedShards missed,
     List<Long> settledSeconds,
     Optional<Loss> loss,
+    Provenance provenance,
     boolean hasLossField) {
   private static final List<Loss.Cause> CAUSES = List.of(Loss.Cause.values());
 
@@ -46,12 +49,13 @@ record RepairTrailer(
         missed,
         peers.stream().map(RepairHistory.Peer::settledSeconds).toList(),
         Optional.empty(),
+        Provenance.NONE,
         /* hasLossField= */ false);
   }
 
-  RepairTrailer withLoss(Optional<Loss> own) {
+  RepairTrailer withLoss(Optional<Loss> own, Provenance ofRecords) {
     return new RepairTrailer(
-        fetchedSeconds, releases, missed, settledSeconds, own, /* hasLossField= */ true);
+        fetchedSeconds, releases, missed, settledSeconds, own, ofRecords, /* hasLossField= */ true);
   }
 
   void write(PostcardWriter out) {
@@ -65,6 +69,11 @@ record RepairTrailer(
           body.list(settledSeconds, PostcardWriter::u64);
           if (hasLossField) {
             body.option(loss, RepairTrailer::writeLoss);
+          }
+          if (!provenance.equals(Provenance.NONE)) {
+            body.u64(provenance.acceptedLossMicros());
+            body.u64(provenance.restoredAtSeconds());
+            body.u64(provenance.backupRoundSeconds());
           }
         });
   }
@@ -98,7 +107,12 @@ record RepairTrailer(
         hasLossField
             ? body.option(in -> new Loss(CAUSES.get(in.variant(CAUSES.size())), in.u64()))
             : Optional.empty();
-    return new RepairTrailer(fetchedSeconds, releases, missed, settledSeconds, loss, hasLossField);
+    Provenance provenance =
+        body.remaining() == 0
+            ? Provenance.NONE
+            : new Provenance(body.u64(), body.u64(), body.u64());
+    return new RepairTrailer(
+        fetchedSeconds, releases, missed, settledSeconds, loss, provenance, hasLossField);
   }
 
   /**

@@ -28,6 +28,7 @@ import network.wcn.domain.repair.RepairRange;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.replica.Provenance;
 import network.wcn.wire.MalformedMessageException;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +61,8 @@ class RepairCodecTest {
     Map.of(
             "00",
             new RepairRequest.GetStatus(),
+            "00" + "f757434e010107",
+            new RepairRequest.InheritLoss(7),
             "0105",
             new RepairRequest.Begin(5),
             "02" + RANGE_HEX + "020504",
@@ -182,17 +185,20 @@ class RepairCodecTest {
   void anIncompleteDatabaseNamesItsLossAndOneOfRelease080CountsAsEmpty() {
     RepairReply.Status incomplete =
         new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.INCOMPLETE, false);
-    RepairReply restored = incomplete.withLoss(Optional.of(new Loss(Loss.Cause.RESTORED, 7)));
+    RepairReply restored =
+        incomplete.withLoss(
+            Optional.of(new Loss(Loss.Cause.RESTORED, 7)), new Provenance(8, 9, 10));
     String status = "fe000304" + HISTORY_HEX + "ac0202" + "0300";
     Bytes reply =
-        Bytes.fromHex(status + "f757434e010a" + "0100" + "00" + "0000" + "0100" + "010107");
+        Bytes.fromHex(
+            status + "f757434e010d" + "0100" + "00" + "0000" + "0100" + "010107" + "08090a");
     Bytes oldReply = Bytes.fromHex(status + "f757434e0105" + "0100" + "00" + "0000");
 
     assertEquals(reply, RepairCodec.encodeReply(restored));
     assertEquals(restored, RepairCodec.decodeReply(reply));
     assertEquals(incomplete, RepairCodec.decodeReply(RepairCodec.encodeReply(incomplete)));
     assertEquals(
-        incomplete.withLoss(Optional.of(new Loss(Loss.Cause.EMPTY, 0))),
+        incomplete.withLoss(Optional.of(new Loss(Loss.Cause.EMPTY, 0)), Provenance.NONE),
         RepairCodec.decodeReply(oldReply));
   }
 
@@ -244,7 +250,8 @@ class RepairCodecTest {
                 true,
                 Optional.empty(),
                 missed,
-                Optional.empty()));
+                Optional.empty(),
+                Provenance.NONE));
 
     assertThat(requests.stream().map(RepairCodec::encodeRequest).map(RepairCodec::decodeRequest))
         .isEqualTo(requests);

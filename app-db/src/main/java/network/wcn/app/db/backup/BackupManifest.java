@@ -24,7 +24,11 @@ import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.port.backup.StoreEngine;
 
-/** Lists what a backup contains, so that a restore notices damage. Stored within the backup. */
+/**
+ * Lists what a backup contains, so that a restore notices damage. Stored within the backup.
+ *
+ * @param roundSeconds the latest round of repair that has compared its records; 0 if none is known
+ */
 public record BackupManifest(
     String engine,
     int engineFormat,
@@ -32,7 +36,8 @@ public record BackupManifest(
     String writer,
     RecordCounts counts,
     List<Entry> files,
-    Optional<DirectoryOwner> owner) {
+    Optional<DirectoryOwner> owner,
+    long roundSeconds) {
 
   /** The newest format. Its member {@code finalized} is the oldest release that may restore it. */
   private static final int FORMAT = 2;
@@ -79,15 +84,23 @@ public record BackupManifest(
         writer,
         counts,
         List.of(),
-        Optional.empty());
+        Optional.empty(),
+        /* roundSeconds= */ 0);
+  }
+
+  BackupManifest withRound(long unixSeconds) {
+    return new BackupManifest(
+        engine, engineFormat, createdAt, writer, counts, files, owner, unixSeconds);
   }
 
   BackupManifest withFiles(List<Entry> entries) {
-    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, entries, owner);
+    return new BackupManifest(
+        engine, engineFormat, createdAt, writer, counts, entries, owner, roundSeconds);
   }
 
   BackupManifest withOwner(Optional<DirectoryOwner> next) {
-    return new BackupManifest(engine, engineFormat, createdAt, writer, counts, files, next);
+    return new BackupManifest(
+        engine, engineFormat, createdAt, writer, counts, files, next, roundSeconds);
   }
 
   public long sizeBytes() {
@@ -105,6 +118,9 @@ public record BackupManifest(
     root.put("singles", counts.singles());
     root.put("fields", counts.fields());
     owner.ifPresent(known -> IdentityFile.putOwner(root, known));
+    if (roundSeconds != 0) {
+      root.put("repair_round", roundSeconds);
+    }
     ArrayNode array = root.putArray("files");
     for (Entry file : files) {
       array
@@ -150,7 +166,8 @@ public record BackupManifest(
           root.required("writer").asText(),
           new RecordCounts(root.required("singles").asLong(), root.required("fields").asLong()),
           files,
-          IdentityFile.ownerIn(root));
+          IdentityFile.ownerIn(root),
+          root.path("repair_round").asLong());
     } catch (IOException | IllegalArgumentException | DateTimeException e) {
       throw BackupException.invalid("the manifest cannot be read: " + e.getMessage());
     }

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import network.wcn.app.base.command.WorkProgress;
 import network.wcn.app.base.limit.TransferPace;
 import network.wcn.app.db.store.DiskSpace;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.IdentityFile;
 import network.wcn.app.db.store.ReleaseMark;
 import network.wcn.app.db.store.Replacement;
@@ -24,6 +25,7 @@ import network.wcn.domain.backup.DatabaseBackupProblem;
 import network.wcn.domain.backup.DatabaseBackupStatus;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.storage.StoreException;
 import network.wcn.port.storage.engine.FileTree;
@@ -164,6 +166,12 @@ final class BackupRun {
     }
   }
 
+  private long roundOfRecords() {
+    long latestSeconds =
+        GcFile.read(database, store).history().map(RepairHistory::roundSeconds).orElse(0L);
+    return store.missing().replica().provenance().roundOfRecords(latestSeconds);
+  }
+
   private long write(BackupRow row) throws IOException {
     Path copy = database.resolve(COPY_DIRECTORY);
     Path partial = backupDirectory.partialOf(row);
@@ -171,6 +179,7 @@ final class BackupRun {
     try {
       requireRoom(database, store.copyBytes(), "the temporary copy for a backup");
       progress.begin("Taking a snapshot", 0);
+      long roundSeconds = roundOfRecords();
       store.copyTo(copy);
       ReleaseMark.set(copy);
       progress.begin("Checking the records", ShardId.COUNT);
@@ -186,7 +195,8 @@ final class BackupRun {
           .write(
               copy,
               BackupManifest.of(engine, row.createdAt(), counts)
-                  .withOwner(new IdentityFile(database).owner()),
+                  .withOwner(new IdentityFile(database).owner())
+                  .withRound(roundSeconds),
               partial);
       long size = Files.size(partial);
       Files.move(partial, backupDirectory.pathOf(row), StandardCopyOption.ATOMIC_MOVE);

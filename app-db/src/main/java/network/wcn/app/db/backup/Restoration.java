@@ -210,7 +210,7 @@ public final class Restoration {
     ManifestFile.writeSuccessor(
         database,
         restored.stagingDirectory(),
-        new ReplicaEvent.Restored(clock.unixMicros()),
+        new ReplicaEvent.Restored(clock.unixMicros(), manifest.roundSeconds()),
         clock);
     keepOrRenewIdentity(restored, manifest.owner());
   }

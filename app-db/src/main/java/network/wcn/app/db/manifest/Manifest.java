@@ -9,6 +9,7 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.DroppedShards;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.replica.Provenance;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
@@ -19,8 +20,8 @@ import network.wcn.wire.postcard.PostcardWriter;
 /**
  * The safeguards of a database's directory, which the file {@code MANIFEST} holds.
  *
- * <p>The file has the format number 1, the components in postcard encoding, and the XXH3-64 of all
- * preceding bytes.
+ * <p>The file has the format number 2, the components in postcard encoding, and the XXH3-64 of all
+ * preceding bytes. The replica's {@link Provenance} follows the last component.
  *
  * @param number grows with each save, so that an older copy of the file can be recognized
  * @param replica which shards the database lacks or has dropped, and why
@@ -43,7 +44,8 @@ public record Manifest(
   public static final List<String> GUARDED_FILES =
       List.of("COMMITTED", "GC", "IDENTITY.json", "IMPORT", "SWITCH");
 
-  private static final int FORMAT = 1;
+  private static final int FORMAT = 2;
+  private static final int FORMAT_WITHOUT_PROVENANCE = 1;
 
   public Manifest {
     files = Set.copyOf(files);
@@ -85,6 +87,7 @@ public record Manifest(
           out.u64(actedAtSeconds);
           out.option(finalized, (to, release) -> to.u32(release.number()));
           out.list(files.stream().sorted().toList(), PostcardWriter::string);
+          writeProvenance(out);
         });
     return content.concat(ReplicaMetadata.hash(content));
   }
@@ -98,6 +101,13 @@ public record Manifest(
     writeShards(out, replica.dropped().incoming());
   }
 
+  private void writeProvenance(PostcardWriter out) {
+    Provenance provenance = replica.provenance();
+    out.u64(provenance.acceptedLossMicros());
+    out.u64(provenance.restoredAtSeconds());
+    out.u64(provenance.backupRoundSeconds());
+  }
+
   private static void writeShards(PostcardWriter out, ShardSet shards) {
     out.option(
         Optional.of(shards).filter(any -> !any.isEmpty()), (to, any) -> to.fixed(any.toBytes()));
@@ -107,19 +117,25 @@ public record Manifest(
   public static Optional<Manifest> decode(Bytes file) {
     Bytes content = file.slice(0, Math.max(0, file.size() - Long.BYTES));
     PostcardReader in = new PostcardReader(content);
-    if (content.isEmpty()
-        || !file.equals(content.concat(ReplicaMetadata.hash(content)))
-        || in.u8() != FORMAT) {
+    boolean isIntact =
+        !content.isEmpty() && file.equals(content.concat(ReplicaMetadata.hash(content)));
+    int format = isIntact ? in.u8() : 0;
+    if (format != FORMAT && format != FORMAT_WITHOUT_PROVENANCE) {
       return Optional.empty();
     }
+    int number = in.u32();
+    Replica replica = readReplica(in);
+    long usedAtSeconds = in.u64();
+    long actedAtSeconds = in.u64();
+    Optional<Release> finalized = in.option(from -> Release.ofNumber(from.u32()));
+    Set<String> files = Set.copyOf(in.list(1, PostcardReader::string));
+    Provenance provenance =
+        format == FORMAT_WITHOUT_PROVENANCE
+            ? Provenance.NONE
+            : new Provenance(in.u64(), in.u64(), in.u64());
     return Optional.of(
         new Manifest(
-            in.u32(),
-            readReplica(in),
-            in.u64(),
-            in.u64(),
-            in.option(from -> Release.ofNumber(from.u32())),
-            Set.copyOf(in.list(1, PostcardReader::string))));
+            number, replica.with(provenance), usedAtSeconds, actedAtSeconds, finalized, files));
   }
 
   private static Replica readReplica(PostcardReader in) {

@@ -91,7 +91,10 @@ public final class DatabaseServer {
     this.ticker = ticker;
   }
 
-  /** Lets {@code work} store records before the server starts. A new database stays incomplete. */
+  /**
+   * Lets {@code work} store the records of a network backup before the server starts, which accepts
+   * the loss of later writes. A new database stays incomplete.
+   */
   public void fill(Consumer<CopyTarget> work) {
     try (RestorableStore store =
         StoreModule.openStore(
@@ -99,6 +102,7 @@ public final class DatabaseServer {
             () ->
                 new RestorableStore(
                     engine, settings.storage().directory(), clock, StoreListener.NONE))) {
+      store.missing().inheritLoss(clock.unixMicros());
       work.accept(new LocalDatabase(store, settings.storage().directory()));
     }
   }

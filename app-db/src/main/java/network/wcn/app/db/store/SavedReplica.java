@@ -65,6 +65,11 @@ public final class SavedReplica {
     }
   }
 
+  /** Records that the database gets records from after an accepted loss. Works on a full disk. */
+  public void inheritLoss(long sinceUnixMicros) {
+    manifest.apply(new ReplicaEvent.LossInherited(sinceUnixMicros));
+  }
+
   /** Records the verdict of a node's ownership check. */
   public void noteStanding(DatabaseInstance.Standing standing) {
     manifest.apply(new ReplicaEvent.OwnershipJudged(standing));

@@ -132,7 +132,8 @@ final class StoreFiles {
       commitReplacement(restored);
       Opened opened = open();
       current = opened.store();
-      manifest.apply(new ReplicaEvent.Restored(clock.unixMicros()));
+      long backupRoundSeconds = opened.manifest().replica().provenance().backupRoundSeconds();
+      manifest.apply(new ReplicaEvent.Restored(clock.unixMicros(), backupRoundSeconds));
       resume(opened);
     } catch (RuntimeException failure) {
       undo(restored, failure);

@@ -47,7 +47,8 @@ class BackupFormatTest {
           "0.1.0",
           new RecordCounts(3, 4),
           List.of(),
-          Optional.empty());
+          Optional.empty(),
+          /* roundSeconds= */ 1_758_160_000);
 
   private static byte @Nullable [] encrypted;
 

@@ -16,13 +16,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import network.wcn.app.db.store.GcFile;
 import network.wcn.app.db.store.Replacement;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.backup.BackupRow;
 import network.wcn.domain.backup.DatabaseBackupProblem;
 import network.wcn.domain.release.ReleaseFence;
+import network.wcn.domain.repair.GcClock;
+import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.replica.Provenance;
 import network.wcn.harness.CachedKeyDerivation;
 import network.wcn.harness.Extended;
 import network.wcn.port.backup.StoreEngine;
@@ -79,6 +85,25 @@ class RestoreIT extends BackupFixture {
       }
       assertTrue(Set.of(StoreException.Kind.RESTORING).containsAll(faults), faults.toString());
       assertTrue(Set.of("old", "new").containsAll(seen), seen.toString());
+    }
+  }
+
+  @Test
+  void restoredRecordsHaveTheRepairRoundOfTheirBackup() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      long roundSeconds = shop.clockSeconds.get() - 3_600;
+      var history = new RepairHistory(1, false, new TreeMap<>(), roundSeconds, 1, 0);
+      GcFile.save(shop.database, new GcState(GcClock.at(roundSeconds), 0, 0, Optional.of(history)));
+      BackupRow row = backups.backUp(shop.store);
+      long laterRoundSeconds = shop.clockSeconds.addAndGet(60);
+      shop.store.missing().inheritLoss(7);
+
+      backups.restore(Optional.of(shop.store), nameOf(row));
+
+      Provenance provenance = shop.store.missing().replica().provenance();
+      assertEquals(roundSeconds, provenance.roundOfRecords(laterRoundSeconds));
+      assertEquals(7, provenance.acceptedLossMicros());
     }
   }
 

@@ -14,11 +14,13 @@ import network.wcn.domain.release.Release;
 import network.wcn.domain.replica.DroppedShards;
 import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.Replica;
+import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ReplicaPhase;
 import org.junit.jupiter.api.Test;
 
 class ManifestTest {
   private static final Path FORMAT_1 = Path.of("src/test/resources/formats/manifest-1");
+  private static final Path FORMAT_2 = Path.of("src/test/resources/formats/manifest-2");
 
   private static final Manifest MANIFEST =
       new Manifest(
@@ -38,10 +40,21 @@ class ManifestTest {
   }
 
   @Test
-  void format1IsWrittenAndRead() throws IOException {
+  void format1IsRead() throws IOException {
     Bytes file = Bytes.wrap(Files.readAllBytes(FORMAT_1));
 
-    assertThat(MANIFEST.encode()).isEqualTo(file);
+    assertThat(Manifest.decode(file).map(Manifest::encode)).contains(MANIFEST.encode());
+  }
+
+  @Test
+  void format2IsWrittenAndRead() throws IOException {
+    Bytes file = Bytes.wrap(Files.readAllBytes(FORMAT_2));
+    Manifest restored =
+        MANIFEST
+            .on(new ReplicaEvent.LossInherited(1_700_000_000_000_000L))
+            .on(new ReplicaEvent.Restored(1_800_000_050_000_000L, 1_799_990_000));
+
+    assertThat(restored.encode()).isEqualTo(file);
     assertThat(Manifest.decode(file).map(Manifest::encode)).contains(file);
   }
 

@@ -45,6 +45,30 @@ final class OutageBugs {
               "case EMPTY -> !mayHaveHadData;",
               "case EMPTY -> true;"),
           bug(
+              "aLostValueCountsAsDeleted",
+              3,
+              "ShardCopy",
+              "local.valueVersion().isAfter(lostUpTo) || isConfirmedSinceLoss",
+              "true"),
+          bug(
+              "aValueFromBeforeALossNeverCountsAsDeleted",
+              3,
+              "ShardCopy",
+              " || isConfirmedSinceLoss",
+              ""),
+          bug(
+              "copiesForgetAnAcceptedLoss",
+              3,
+              "ShardCopy",
+              "return lostUpTo.isNone()",
+              "return true"),
+          bug(
+              "restoringAllReplicasIsNoLoss",
+              15,
+              "LossSurvey",
+              "Math.max(restoredMicros, ",
+              "Math.max(0, "),
+          bug(
               "aNewNetworkTakesWritesAtOnce",
               1,
               "FirstWrites",

@@ -33,10 +33,11 @@ public enum FileDamage {
     Replica listed = this == OLD_MANIFEST ? older : latest;
     Replica saved =
         Replica.saved(
-            listed.dataPhase(),
-            listed.missing(),
-            listed.loss().map(Loss::cause).orElse(Loss.Cause.LOST),
-            listed.dropped());
+                listed.dataPhase(),
+                listed.missing(),
+                listed.loss().map(Loss::cause).orElse(Loss.Cause.LOST),
+                listed.dropped())
+            .with(listed.provenance());
     LossRules.Finding finding =
         LossRules.checkManifest(
             /* number= */ this == OLD_MANIFEST ? 1 : 2,

@@ -31,6 +31,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.reference.ReferenceRecords;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
@@ -169,7 +170,11 @@ public final class SimulatedDatabase {
   /** Returns a copy of the database's directory, as a disk snapshot would. */
   public SimulatedDirectory snapshot() {
     return new SimulatedDirectory(
-        export(/* filter= */ _ -> true), replica, transferRecord, identity);
+        export(/* filter= */ _ -> true),
+        replica,
+        transferRecord,
+        identity,
+        replica.provenance().roundOfRecords(gc.roundSeconds()));
   }
 
   public void restartOn(SimulatedDirectory directory) {
@@ -198,16 +203,20 @@ public final class SimulatedDatabase {
     replaceBy(
         new SimulatedDirectory(
             backup.records(),
-            replica.on(new ReplicaEvent.Restored(clock.unixMicros())),
+            replica.on(new ReplicaEvent.Restored(clock.unixMicros(), backup.roundSeconds())),
             backup.transferRecord(),
-            identity));
+            identity,
+            backup.roundSeconds()));
   }
 
-  /** Returns the reply to a request for the repair status. */
-  RepairReply statusReply() {
+  /** Serves a request that is answered with the repair status. */
+  RepairReply statusReply(RepairRequest request) {
+    if (request instanceof RepairRequest.InheritLoss(long sinceUnixMicros) && !runsReference) {
+      replica = replica.on(new ReplicaEvent.LossInherited(sinceUnixMicros));
+    }
     RepairReply reply = gc.statusReply();
     return reply instanceof RepairReply.Status status
-        ? status.withLoss(replica.reportedLoss())
+        ? status.withLoss(replica.loss(), replica.provenance())
         : reply;
   }
 

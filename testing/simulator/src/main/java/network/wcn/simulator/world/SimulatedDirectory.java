@@ -20,7 +20,8 @@ public record SimulatedDirectory(
     List<SimulatedDatabase.ExportedRecord> records,
     Replica replica,
     Optional<TransferRecord> transferRecord,
-    DirectoryIdentity identity) {
+    DirectoryIdentity identity,
+    long roundSeconds) {
 
   /** Returns the complete directory of the same operator in another network, with the same keys. */
   public static SimulatedDirectory ofAnotherNetwork(World world, int slot) {
@@ -40,6 +41,7 @@ public record SimulatedDirectory(
         Replica.lacking(MissingShards.NONE),
         Optional.empty(),
         DirectoryIdentity.adopted(now)
-            .withOwner(Optional.of(new DirectoryOwner(other, SimulatedChain.id(slot)))));
+            .withOwner(Optional.of(new DirectoryOwner(other, SimulatedChain.id(slot)))),
+        /* roundSeconds= */ 0);
   }
 }

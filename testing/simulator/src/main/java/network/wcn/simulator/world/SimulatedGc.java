@@ -41,6 +41,10 @@ public final class SimulatedGc {
     restartWith(GcState.lastUsedAt(database.clock.unixSeconds()));
   }
 
+  long roundSeconds() {
+    return gc.status().history().roundSeconds();
+  }
+
   boolean supportsFullRepair() {
     return !database.runsReference;
   }
@@ -125,7 +129,7 @@ public final class SimulatedGc {
                       .toList())
               ? gc.status()
               : new RepairReply.Failed("the disk is full");
-      case RepairRequest.RepairNow _, RepairRequest.GetMissed _ ->
+      case RepairRequest.RepairNow _, RepairRequest.InheritLoss _, RepairRequest.GetMissed _ ->
           throw new IllegalStateException("no simulated node sends " + request);
     };
   }

@@ -1,5 +1,6 @@
 package network.wcn.simulator.world;
 
+import network.wcn.domain.repair.RepairRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -191,15 +192,14 @@ final class SimulatedMigrations {
       case MigrationEffect.Complete(long migration, ShardChange arrival) ->
           runLater(/* maxMillis= */ 300, () -> complete(migration, arrival));
 
-      case MigrationEffect.Copy copy -> new Copy(copy).next();
+      case MigrationEffect.Copy copy -> new Copy(copy).begin();
       case MigrationEffect.Poll poll ->
           runLater(
               /* maxMillis= */ 100,
               () ->
                   driver.pollEnded(
                       poll,
-                      statusOf(poll.poll().source().orElse(node.slot))
-                          .orElseGet(() -> new RepairReply.Failed("away"))));
+                      ask(poll.poll().source().orElse(node.slot), poll.poll().request())));
       case MigrationEffect.Probe probe ->
           probe(
               probe.probe(),
@@ -333,13 +333,25 @@ final class SimulatedMigrations {
       this.copy =
           new ShardCopy(
               attempt, NetworkReleases.of(node.view()).isNative(), node.clock.unixSeconds());
-      copy.readStatuses(slot -> statusOf(slot).orElse(new RepairReply.Failed("no answer")));
+    }
+
+    void begin() {
+      RepairRequest getStatus = new RepairRequest.GetStatus();
+      Optional<RepairRequest> toOwn =
+          copy.readStatuses(ask(node.slot, getStatus), slot -> ask(slot, getStatus));
+      if (toOwn.isPresent() && ask(node.slot, toOwn.get()) instanceof RepairReply.Failed) {
+        runLater(/* maxMillis= */ 100, () -> driver.copyPostponed(effect));
+      } else {
+        next();
+      }
     }
 
     void next() {
       Optional<ShardCopy.Pass> pass = copy.nextPass();
       if (pass.isPresent()) {
         runLater(/* maxMillis= */ 100, () -> read(pass.get()));
+      } else if (copy.silentSource().isPresent()) {
+        driver.copyFailed(effect, copy.silentSource().getAsInt(), "no status", TransferSchedule.FailureKind.FAILED, node.clock.unixNanos());
       } else if (hasStoredAll && copy.problem().isEmpty()) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"
@@ -413,10 +425,11 @@ final class SimulatedMigrations {
     }
   }
 
-  private Optional<RepairReply> statusOf(int slot) {
+  private RepairReply ask(int slot, RepairRequest request) {
     return (slot == node.slot ? Optional.of(node) : nodeOf(slot))
         .filter(SimulatedNode::mayUseDatabase)
-        .map(source -> source.database().statusReply());
+        .map(source -> source.database().statusReply(request))
+.orElseGet(() -> new RepairReply.Failed("away"));
   }
 
   /** Returns the refusal of an operator to export some shards, or empty if it agrees. */

@@ -29,6 +29,7 @@ import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.repair.RepairScan;
+import network.wcn.domain.replica.Replica;
 import network.wcn.port.rpc.Admission;
 import network.wcn.port.rpc.InboundCall;
 import network.wcn.port.rpc.InboundStream;
@@ -123,6 +124,12 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   private void serve(InboundCall call, RepairRequest request) {
     switch (request) {
       case RepairRequest.GetStatus _ -> answer(call, gc.status());
+      case RepairRequest.InheritLoss(long sinceUnixMicros) ->
+          threads.execute(
+              FatalErrors.reporting(() -> {
+                store.missing().inheritLoss(sinceUnixMicros);
+                answer(call, gc.status());
+              }));
       case RepairRequest.CheckIn node -> answer(call, gc.checkIn(node));
       case RepairRequest.RepairNow _ -> answer(call, gc.requestRepair());
       case RepairRequest.Begin _ -> answer(call, runUnlessRebuilding(gc::status));
@@ -152,12 +159,13 @@ public final class RepairRequests implements RpcService, AutoCloseable {
   }
 
   private void answer(InboundCall call, RepairReply reply) {
+    Replica replica = store.missing().replica();
     call.answer(
         RepairCodec.encodeReply(
             reply instanceof RepairReply.Status status
                 ? status
                     .withReleases(finalized.releases())
-                    .withLoss(store.missing().replica().reportedLoss())
+                    .withLoss(replica.loss(), replica.provenance())
                 : reply));
   }
 

@@ -259,7 +259,7 @@ public final class MigrationService implements ClusterTracker.Listener, AutoClos
     workers.start(
         "poll-" + effect.poll().id(),
         () -> {
-          RepairReply reply = activeCopier.currentStatus(effect.poll().source());
+          RepairReply reply = activeCopier.ask(effect.poll().source(), effect.poll().request());
           return () -> driver.pollEnded(effect, reply);
         });
   }

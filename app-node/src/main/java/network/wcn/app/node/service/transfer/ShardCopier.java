@@ -122,11 +122,11 @@ final class ShardCopier implements AutoCloseable {
     }
   }
 
-  /** Asks for the repair status of another operator's database or, without a slot, of our own. */
-  RepairReply currentStatus(OptionalInt operator) {
+  /** Sends a request to another operator's database or, without a slot, to our own. */
+  RepairReply ask(OptionalInt operator, RepairRequest request) {
     try {
       RpcLink link = operator.isPresent() ? anyNodeOf(operator.getAsInt()) : database;
-      return RepairCalls.ask(link, new RepairRequest.GetStatus(), ticker);
+      return RepairCalls.ask(link, request, ticker);
     } catch (MissedException e) {
       return new RepairReply.Failed(e.miss().why());
     }
@@ -150,8 +150,10 @@ final class ShardCopier implements AutoCloseable {
   Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view) {
     ShardCopy copy =
         new ShardCopy(effect.attempt(), NetworkReleases.of(view).isNative(), clock.unixSeconds());
-    Target target = targetIn(view);
-    copy.readStatuses(slot -> currentStatus(OptionalInt.of(slot)));
+    RepairReply own = askOwnDatabase(new RepairRequest.GetStatus(), view);
+    Target target = own instanceof RepairReply.Status ? Target.OURS : Target.REFERENCE;
+    copy.readStatuses(own, slot -> ask(OptionalInt.of(slot), new RepairRequest.GetStatus()))
+        .ifPresent(request -> askOwnDatabase(request, view));
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data of all replicas");
@@ -172,6 +174,9 @@ final class ShardCopier implements AutoCloseable {
         return failureOf(pass, e.miss());
       }
     }
+    if (copy.silentSource().isPresent()) {
+      return Optional.of(new Failure(copy.silentSource().getAsInt(), new Miss("it sends no status", FAILED)));
+    }
     if (!isStored) {
       throw DatabaseWriter.refused(Refusal.diskFull());
     }
@@ -182,14 +187,13 @@ final class ShardCopier implements AutoCloseable {
     return Optional.empty();
   }
 
-  private Target targetIn(ClusterView view) {
-    return switch (RepairCalls.ask(database, new RepairRequest.GetStatus(), ticker)
-        .under(NetworkReleases.of(view))) {
-      case RepairReply.Status _ -> Target.OURS;
-      case RepairReply.Failed(String reason) ->
-          throw new TransferException("the operator's own database sends no status: " + reason);
-      default -> Target.REFERENCE;
-    };
+  @CanIgnoreReturnValue
+  private RepairReply askOwnDatabase(RepairRequest request, ClusterView view) {
+    RepairReply reply = RepairCalls.ask(database, request, ticker).under(NetworkReleases.of(view));
+    if (reply instanceof RepairReply.Failed(String reason)) {
+      throw new TransferException("the operator's own database sends no status: " + reason);
+    }
+    return reply;
   }
 
   private RpcLink linkOf(Pass pass) throws MissedException {

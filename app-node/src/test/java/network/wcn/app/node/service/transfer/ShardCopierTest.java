@@ -422,7 +422,7 @@ class ShardCopierTest {
         new ShardTransfer(SHARDS.ranges(), OptionalInt.empty(), List.of(1, 2, 3, 4));
     ShardCopy copy =
         new ShardCopy(
-            new TransferSchedule.Attempt(1, refill, List.of(1), true),
+            new TransferSchedule.Attempt(1, refill, List.of(1), true, List.of()),
             /* isNative= */ false,
             TestNetwork.NOW_SECONDS + 2 * 86_400);
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
