@@ -1,10 +1,12 @@
 package network.wcn.domain.reference;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordHeader;
@@ -21,6 +23,7 @@ import network.wcn.domain.record.StoredRecord;
  */
 public final class MajorityTally {
   private final int majority;
+  private final int passCount;
   private final int unreadCount;
   private final long nowUnixSeconds;
 
@@ -33,13 +36,18 @@ public final class MajorityTally {
   /** The hashes of the keys that were written during the copy, and so sent to us directly. */
   private final Set<Long> written = new HashSet<>();
 
+  /** By the hash of a key, how many of the unread replicas have answered a read of it. */
+  private final Map<Long, Integer> answerCounts = new HashMap<>();
+
   public MajorityTally(int majority, int passCount, long nowUnixSeconds) {
     this.majority = majority;
+    this.passCount = passCount;
     this.unreadCount = 2 * majority - 1 - passCount;
     this.nowUnixSeconds = nowUnixSeconds;
   }
 
   /** Counts a record, and returns whether to store it. */
+  @CanIgnoreReturnValue
   public boolean add(int pass, long keyHash, StoredRecord record) {
     if (!record.isLive(nowUnixSeconds)) {
       return false;
@@ -60,9 +68,19 @@ public final class MajorityTally {
         >= majority;
   }
 
+  /** Counts the answer of an unread replica to a read. Each may answer once for a key. */
+  public void addAnswer(long keyHash, Optional<StoredRecord> answer) {
+    int pass = passCount + answerCounts.merge(keyHash, 1, Integer::sum) - 1;
+    answer.ifPresent(record -> add(pass, keyHash, record));
+  }
+
+  private int unknownCount(long keyHash) {
+    return unreadCount - answerCounts.getOrDefault(keyHash, 0);
+  }
+
   /** Returns whether a majority of the replicas has sent no value for the key. */
   public boolean isOutvoted(long keyHash) {
-    return holderCount(keyHash) + unreadCount < majority;
+    return holderCount(keyHash) + unknownCount(keyHash) < majority;
   }
 
   /** Returns whether the key is disputed, once all passes have run. */
@@ -86,16 +104,17 @@ public final class MajorityTally {
     }
   }
 
-  /**
-   * Returns the number of values that would have a majority only with the replicas that were not
-   * read.
-   */
+  /** Returns whether a value would have a majority only with the replicas that were not heard. */
+  public boolean isUndecided(long keyHash) {
+    int votes = mostVotes(keyHash);
+    return votes > 0
+        && votes < majority
+        && votes + unknownCount(keyHash) >= majority
+        && !isDisputed(keyHash);
+  }
+
   public long undecidedCount() {
-    return holders.keySet().stream()
-        .filter(keyHash -> !isDisputed(keyHash))
-        .mapToInt(this::mostVotes)
-        .filter(count -> count < majority && count + unreadCount >= majority)
-        .count();
+    return holders.keySet().stream().filter(this::isUndecided).count();
   }
 
   private int holderCount(long keyHash) {

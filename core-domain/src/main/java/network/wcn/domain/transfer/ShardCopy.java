@@ -1,19 +1,21 @@
 package network.wcn.domain.transfer;
 
-import network.wcn.domain.repair.RepairRequest;
-import java.util.stream.Stream;
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -21,6 +23,8 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.reference.MajorityTally;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 
@@ -31,7 +35,8 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * <p>In native mode every record is stored, because the highest copy wins. In compatible mode that
  * holds only for a single source, whose place the local database takes. With several, a {@link
  * MajorityTally} decides, and the sources are read again for the highest copy of each disputed key.
- * Records of verified namespaces are signed, and are always stored.
+ * If a rebuild finds no majority for a key, it asks the replicas that send no shards, as those of
+ * the reference do not. Records of verified namespaces are signed, and are always stored.
  *
  * <p>A rebuild from a complete majority then removes the old values that no source has sent, or in
  * compatible mode that a majority lacks. The local database may have been restored to a time before
@@ -50,6 +55,7 @@ public final class ShardCopy {
   private final Queue<Pass> remaining = new ArrayDeque<>();
   private final Attempt attempt;
   private final Optional<MajorityTally> tally;
+  private final boolean isNative;
   private final boolean sweeps;
   private final Set<Long> sentKeyHashes = new HashSet<>();
   private final long nowUnixSeconds;
@@ -62,20 +68,51 @@ public final class ShardCopy {
 
   private OptionalInt silentSource = OptionalInt.empty();
   private int missingStatusCount;
-  private boolean isSettlingDisputes;
 
-  /** One scan of the shards in one database. */
+  /** The keys for which the sources of a rebuild have shown no majority. */
+  private final Set<RecordKey> undecidedKeys = new LinkedHashSet<>();
+
+  private Stage stage = Stage.COPYING;
+
+  /** The stages in their order. Those after the first have passes only if the sources disagree. */
+  private enum Stage {
+    COPYING,
+    /** The sources are read again, because the tally keeps only hashes of the keys. */
+    LISTING_UNDECIDED,
+    ASKING,
+    /** The sources are read again, for the copies of the disputed and the undecided keys. */
+    SETTLING,
+    DONE
+  }
+
+  /** One read of the shards in one database. */
   public sealed interface Pass {
     /** Returns the slot of the operator to read from; empty for our own database. */
     default OptionalInt source() {
-      return this instanceof Copy(int slot) ? OptionalInt.of(slot) : OptionalInt.empty();
+      return OptionalInt.empty();
     }
 
     /** Counts the values in the local database, which must be complete. */
     record Vote() implements Pass {}
 
     /** Copies the records of another operator. */
-    record Copy(int slot) implements Pass {}
+    record Copy(int slot) implements Pass {
+      @Override
+      public OptionalInt source() {
+        return OptionalInt.of(slot);
+      }
+    }
+
+    /**
+     * Reads single records from another operator, and reports each to {@link #onAnswer}. The copy
+     * goes on if that fails.
+     */
+    record Ask(int slot, List<RecordKey> keys) implements Pass {
+      @Override
+      public OptionalInt source() {
+        return OptionalInt.of(slot);
+      }
+    }
 
     /** Removes old values from our own database, which may be incomplete. */
     record Sweep() implements Pass {}
@@ -84,6 +121,7 @@ public final class ShardCopy {
   /** Plans a copy. */
   public ShardCopy(Attempt attempt, boolean isNative, long nowUnixSeconds) {
     this.attempt = attempt;
+    this.isNative = isNative;
     this.nowUnixSeconds = nowUnixSeconds;
     ShardTransfer transfer = attempt.transfer();
     boolean isSingle =
@@ -110,7 +148,8 @@ public final class ShardCopy {
    *
    * @return what our database has to confirm before that pass
    */
-  public Optional<RepairRequest> readStatuses(RepairReply own, IntFunction<RepairReply> statusOfSlot) {
+  public Optional<RepairRequest> readStatuses(
+      RepairReply own, IntFunction<RepairReply> statusOfSlot) {
     if (isPartial()) {
       return Optional.empty();
     }
@@ -118,7 +157,9 @@ public final class ShardCopy {
       roundSeconds = status.provenance().roundOfRecords(status.history().roundSeconds());
     }
     List<Integer> slots =
-        Stream.concat(attempt.sources().stream(), attempt.emptySlots().stream()).distinct().toList();
+        Stream.concat(attempt.sources().stream(), attempt.emptySlots().stream())
+            .distinct()
+            .toList();
     missingStatusCount = Math.min(slots.size(), attempt.transfer().majority());
     for (int slot : slots) {
       RepairReply reply = statusOfSlot.apply(slot);
@@ -126,7 +167,10 @@ public final class ShardCopy {
       // An operator that was empty may have lost its disk since then, and its provenance with it.
       boolean isMissing =
           reply instanceof RepairReply.Failed
-              || (!isSource && reply instanceof RepairReply.Status status && status.loss().isPresent());
+              || (isNative && reply instanceof RepairReply.Unsupported)
+              || (!isSource
+                  && reply instanceof RepairReply.Status status
+                  && status.loss().isPresent());
       missingStatusCount -= isMissing ? 0 : 1;
       if (isMissing && isSource) {
         silentSource = OptionalInt.of(slot);
@@ -147,16 +191,44 @@ public final class ShardCopy {
 
   /**
    * Returns the pass to run now, or empty at the end. The previous one must have finished. The
-   * {@link #passes} come first, and then the sources again if a key is disputed.
+   * {@link #passes} come first, and further ones only if the sources disagree.
    */
   public Optional<Pass> nextPass() {
-    if (remaining.isEmpty() && !isSettlingDisputes) {
-      isSettlingDisputes = true;
-      if (tally.filter(MajorityTally::hasDisputes).isPresent()) {
-        attempt.sources().forEach(slot -> remaining.add(new Pass.Copy(slot)));
-      }
+    while (remaining.isEmpty() && stage != Stage.DONE) {
+      stage =
+          switch (stage) {
+            case COPYING -> Stage.LISTING_UNDECIDED;
+            case LISTING_UNDECIDED -> Stage.ASKING;
+            case ASKING -> Stage.SETTLING;
+            case SETTLING, DONE -> Stage.DONE;
+          };
+      remaining.addAll(passesOfStage());
     }
     return Optional.ofNullable(remaining.poll());
+  }
+
+  private List<? extends Pass> passesOfStage() {
+    List<Pass.Copy> sources = attempt.sources().stream().map(Pass.Copy::new).toList();
+    List<Integer> unread =
+        attempt.transfer().others().stream()
+            .filter(slot -> !attempt.sources().contains(slot))
+            .toList();
+    return switch (stage) {
+      case COPYING, DONE -> List.of();
+      case LISTING_UNDECIDED -> unread.isEmpty() || undecidedCount() == 0 ? List.of() : sources;
+      case ASKING ->
+          undecidedKeys.isEmpty()
+              ? List.of()
+              : unread.stream()
+                  .map(slot -> new Pass.Ask(slot, List.copyOf(undecidedKeys)))
+                  .toList();
+      case SETTLING -> {
+        if (!undecidedKeys.isEmpty()) {
+          yield passes;
+        }
+        yield tally.filter(MajorityTally::hasDisputes).isPresent() ? sources : List.of();
+      }
+    };
   }
 
   /**
@@ -191,10 +263,8 @@ public final class ShardCopy {
     if (isWitness(pass) && !key.namespace().isVerified()) {
       return Optional.empty();
     }
-    if (isSettlingDisputes) {
-      return tally
-          .filter(votes -> votes.isDisputed(hash(key)) && record.isLive(nowUnixSeconds))
-          .map(unused -> record);
+    if (stage != Stage.COPYING) {
+      return Optional.of(record).filter(unused -> isPlain && settles(pass, key, record));
     }
     if (sweeps) {
       sentKeyHashes.add(hash(key));
@@ -203,6 +273,33 @@ public final class ShardCopy {
         !isPlain
             || tally.map(votes -> votes.add(passes.indexOf(pass), hash(key), record)).orElse(true);
     return isKept && pass instanceof Pass.Copy ? Optional.of(record) : Optional.empty();
+  }
+
+  /** Handles a record that a source has sent again, and returns whether to store it. */
+  private boolean settles(Pass pass, RecordKey key, StoredRecord record) {
+    MajorityTally votes = tally.orElseThrow();
+    if (stage == Stage.LISTING_UNDECIDED) {
+      if (votes.isUndecided(hash(key))) {
+        undecidedKeys.add(key);
+      }
+      return false;
+    }
+    return (votes.isDisputed(hash(key)) && record.isLive(nowUnixSeconds))
+        || (undecidedKeys.contains(key) && votes.add(passes.indexOf(pass), hash(key), record));
+  }
+
+  /** Counts the response to one read of an {@link Pass.Ask}, and returns false if it has failed. */
+  public boolean onAnswer(RecordKey key, StorageResponse response) {
+    if (!(response instanceof StorageResponse.Succeeded succeeded
+        && succeeded.answer() instanceof Answer.Found(Optional<LiveRecord> found))) {
+      return false;
+    }
+    tally
+        .orElseThrow()
+        .addAnswer(
+            hash(key),
+            found.map(live -> StoredRecord.value(live.value(), live.expiration(), live.version())));
+    return true;
   }
 
   /**
@@ -241,12 +338,16 @@ public final class ShardCopy {
     if (missingStatusCount > 0) {
       return Optional.of("too few of the other replicas have sent their status");
     }
-    long undecided = tally.filter(unused -> sweeps).map(MajorityTally::undecidedCount).orElse(0L);
+    long undecided = undecidedCount();
     return undecided == 0
         ? Optional.empty()
         : Optional.of(
             undecided
                 + " records have no majority among the other replicas, so only the lost data could tell whether they exist. Start any replica that is down, or run wcn db release to go on without them");
+  }
+
+  private long undecidedCount() {
+    return tally.filter(unused -> sweeps).map(MajorityTally::undecidedCount).orElse(0L);
   }
 
   private static long hash(RecordKey key) {

@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import network.wcn.domain.replica.Provenance;
-import network.wcn.domain.repair.RepairRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -13,15 +11,19 @@ import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
-import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairReply;
-import network.wcn.domain.replica.Loss;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.Provenance;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
 import network.wcn.domain.verified.Owners;
@@ -44,6 +46,20 @@ class ShardCopyTest {
 
   private boolean isNative = true;
   private Optional<String> problem = Optional.empty();
+
+  /** What a replica that sends no shards answers to a read; {@code ?} if it is down. */
+  private char unreadAnswer = '?';
+
+  private StorageResponse unreadResponse() {
+    return unreadAnswer == '?'
+        ? StorageResponse.of(Refusal.network("down"))
+        : StorageResponse.of(
+            new Answer.Found(
+                record(unreadAnswer)
+                    .map(held ->
+                        new LiveRecord(
+                            held.payload(), held.header().expiration(), new RecordVersion(NOW)))));
+  }
 
   private static Optional<StoredRecord> record(char letter) {
     return switch (letter) {
@@ -75,6 +91,12 @@ class ShardCopyTest {
     Optional<StoredRecord> own = record(replicas.charAt(0));
     for (var next = copy.nextPass(); next.isPresent(); next = copy.nextPass()) {
       ShardCopy.Pass pass = next.get();
+      if (pass instanceof ShardCopy.Pass.Ask ask) {
+        ask.keys()
+            .forEach(
+                key -> assertEquals(unreadAnswer != '?', copy.onAnswer(key, unreadResponse())));
+        continue;
+      }
       Optional<StoredRecord> read =
           pass.source().isPresent() ? record(replicas.charAt(pass.source().getAsInt())) : own;
       Optional<StoredRecord> stored = read.flatMap(record -> copy.toStore(pass, KEY, record));
@@ -127,6 +149,23 @@ class ShardCopyTest {
     isNative = false;
 
     assertEquals(record(expected), afterCopy(purpose, replicas), why);
+    assertEquals(isUndecided, problem.isPresent(), why);
+  }
+
+  @ParameterizedTest(name = "{4}")
+  @CsvSource({
+    "-oxo, o, o, false, it completes a majority",
+    "oo--, -, -, false, or outvotes a value",
+    "-oo-, O, o, false, or shows that a majority has some value",
+    "-oo-, -, -, true,  but two holders and the lost disk may still have been a majority",
+    "-oxo, ?, -, true,  and a replica that is down decides nothing",
+  })
+  void aRebuildAsksAReplicaThatSendsNoShardsForItsVote(
+      String replicas, char answer, char expected, boolean isUndecided, String why) {
+    isNative = false;
+    unreadAnswer = answer;
+
+    assertEquals(record(expected), afterCopy(Purpose.REFILL, replicas), why);
     assertEquals(isUndecided, problem.isPresent(), why);
   }
 
@@ -197,7 +236,8 @@ class ShardCopyTest {
   void onlyAPartialCopyOrOurOwnSweepReadsAnIncompleteDatabase() {
     ShardTransfer lost =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy partial = new ShardCopy(new Attempt(1, lost, List.of(1), true, List.of()), isNative, NOW);
+    ShardCopy partial =
+        new ShardCopy(new Attempt(1, lost, List.of(1), true, List.of()), isNative, NOW);
     ShardCopy whole = copy(Purpose.REFILL, 3);
 
     assertTrue(partial.isPartial());
@@ -245,25 +285,45 @@ class ShardCopyTest {
     var _ = copy.readStatuses(own, slot -> slot == 2 ? source : statusWith(Provenance.NONE));
 
     assertEquals(
-        isRemoved, copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent(), why);
+        isRemoved,
+        copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent(),
+        why);
   }
 
   @Test
   void aJoinerInheritsTheLatestLossOfItsSources() {
     Optional<RepairRequest> request =
-        copy(Purpose.JOIN, 3).readStatuses(statusWith(Provenance.NONE), slot -> statusWith(new Provenance(microsAgo(slot), 0, 0)));
+        copy(Purpose.JOIN, 3)
+            .readStatuses(
+                statusWith(Provenance.NONE),
+                slot -> statusWith(new Provenance(microsAgo(slot), 0, 0)));
 
     assertEquals(Optional.of(new RepairRequest.InheritLoss(microsAgo(1))), request);
   }
 
   @Test
   void theLossOfAReplicaThatIsEmptyCountsToo() {
-    ShardTransfer lost = new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy copy = new ShardCopy(new Attempt(1, lost, List.of(1), false, List.of(2)), isNative, NOW);
+    ShardTransfer lost =
+        new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
+    ShardCopy copy =
+        new ShardCopy(new Attempt(1, lost, List.of(1), false, List.of(2)), isNative, NOW);
 
-    var _ = copy.readStatuses(statusWith(Provenance.NONE), slot -> statusWith(slot == 2 ? new Provenance(microsAgo(1), 0, 0) : Provenance.NONE));
+    var _ =
+        copy.readStatuses(
+            statusWith(Provenance.NONE),
+            slot -> statusWith(slot == 2 ? new Provenance(microsAgo(1), 0, 0) : Provenance.NONE));
 
-    assertEquals(Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
+    assertEquals(
+        Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
+  }
+
+  @Test
+  void inNativeModeACallThatEndsWithoutAReplyIsNoStatus() {
+    ShardCopy copy = copy(Purpose.JOIN, 1);
+
+    var _ = copy.readStatuses(statusWith(Provenance.NONE), _ -> new RepairReply.Unsupported());
+
+    assertEquals(OptionalInt.of(1), copy.silentSource());
   }
 
   @Test

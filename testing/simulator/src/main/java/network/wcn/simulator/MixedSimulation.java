@@ -11,6 +11,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.UniformLayout;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.CatchUp;
 import network.wcn.simulator.command.CommandWorkload;
@@ -158,6 +159,12 @@ public final class MixedSimulation {
     if (database(slot).runsReference) {
       return;
     }
+    if (world.conditions.has(Hazard.TTL_CHANGES_BESIDE_REFERENCE)) {
+      members().stream()
+          .filter(other -> other != slot && !database(other).runsReference)
+          .findFirst()
+          .ifPresent(this::expireEarly);
+    }
     restartEmpty(slot);
     boolean hasEnoughSources = countNonReferenceMembers() > MAJORITY;
     if (!becomesTrue(
@@ -170,6 +177,25 @@ public final class MixedSimulation {
               .formatted(slot, database(slot).replica().dataPhase(), countNonReferenceMembers()));
     }
     workload.readAll();
+  }
+
+  /**
+   * Lets the values that all members hold expire on one of them. That happens if a repair by the
+   * reference has raised a value's version there, so that the next renewal is ignored.
+   */
+  private void expireEarly(int slot) {
+    for (RecordModel record : workload.records()) {
+      Optional<RecordModel.State> state = record.stateIn(database(slot));
+      if (state.isPresent()
+          && members().stream().allMatch(other -> record.stateIn(database(other)).equals(state))) {
+        RecordHeader header = database(slot).store.readHeader(record.key).orElseThrow();
+        database(slot)
+            .loadIgnoringSpace(
+                List.of(
+                    new SimulatedDatabase.ExportedRecord(
+                        record.key, StoredRecord.tombstone(header.version().next()))));
+      }
+    }
   }
 
   private boolean namesAwaitedOperators(int slot) {

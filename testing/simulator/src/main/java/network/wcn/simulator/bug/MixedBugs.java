@@ -30,6 +30,13 @@ final class MixedBugs {
                   "false")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
+                  "aRebuildDoesNotAskTheReferenceForItsVote",
+                  1,
+                  "ShardCopy",
+                  "undecidedKeys.add(key);",
+                  "")
+              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
+          bug(
               "aShortPageEndsTheMapAtACoordinatorOfTheReference",
               2,
               "StorageReads",

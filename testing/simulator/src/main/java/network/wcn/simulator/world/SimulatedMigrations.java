@@ -1,6 +1,5 @@
 package network.wcn.simulator.world;
 
-import network.wcn.domain.repair.RepairRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +18,15 @@ import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.DataMark;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.replica.ShardChange;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.transfer.FirstWrites;
 import network.wcn.domain.transfer.MigrationDriver;
 import network.wcn.domain.transfer.MigrationEffect;
@@ -198,8 +201,7 @@ final class SimulatedMigrations {
               /* maxMillis= */ 100,
               () ->
                   driver.pollEnded(
-                      poll,
-                      ask(poll.poll().source().orElse(node.slot), poll.poll().request())));
+                      poll, ask(poll.poll().source().orElse(node.slot), poll.poll().request())));
       case MigrationEffect.Probe probe ->
           probe(
               probe.probe(),
@@ -351,7 +353,12 @@ final class SimulatedMigrations {
       if (pass.isPresent()) {
         runLater(/* maxMillis= */ 100, () -> read(pass.get()));
       } else if (copy.silentSource().isPresent()) {
-        driver.copyFailed(effect, copy.silentSource().getAsInt(), "no status", TransferSchedule.FailureKind.FAILED, node.clock.unixNanos());
+        driver.copyFailed(
+            effect,
+            copy.silentSource().getAsInt(),
+            "no status",
+            TransferSchedule.FailureKind.FAILED,
+            node.clock.unixNanos());
       } else if (hasStoredAll && copy.problem().isEmpty()) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"
@@ -367,6 +374,11 @@ final class SimulatedMigrations {
     }
 
     private void read(ShardCopy.Pass pass) {
+      if (pass instanceof ShardCopy.Pass.Ask ask) {
+        readRecords(ask);
+        next();
+        return;
+      }
       int slot = pass.source().orElse(node.slot);
       if (pass instanceof ShardCopy.Pass.Copy) {
         Optional<Refusal> refusal =
@@ -402,6 +414,20 @@ final class SimulatedMigrations {
       runLater(3_000 / Math.max(1, attempt.sources().size()), () -> store(records));
     }
 
+    /** A database answers a read at once. */
+    private void readRecords(ShardCopy.Pass.Ask ask) {
+      if (nodeOf(ask.slot()).filter(SimulatedNode::mayUseDatabase).isPresent()) {
+        for (RecordKey key : ask.keys()) {
+          databaseOf(ask.slot())
+              .serve(
+                  StorageRequest.ofClient(new Operation.Get(key)),
+                  response -> {
+                    boolean _ = copy.onAnswer(key, response);
+                  });
+        }
+      }
+    }
+
     /** A rebuild never asks such a source again, so only joiners get bad data from honest ones. */
     private boolean sendsMalformedData(int slot) {
       boolean isLiar = world.liar.filter(liar -> liar.slot == slot).isPresent();
@@ -429,7 +455,7 @@ final class SimulatedMigrations {
     return (slot == node.slot ? Optional.of(node) : nodeOf(slot))
         .filter(SimulatedNode::mayUseDatabase)
         .map(source -> source.database().statusReply(request))
-.orElseGet(() -> new RepairReply.Failed("away"));
+        .orElseGet(() -> new RepairReply.Failed("away"));
   }
 
   /** Returns the refusal of an operator to export some shards, or empty if it agrees. */

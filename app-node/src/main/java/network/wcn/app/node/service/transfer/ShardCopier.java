@@ -8,6 +8,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import network.wcn.app.base.limit.TransferPace;
@@ -18,22 +19,30 @@ import network.wcn.app.node.service.membership.OperatorLink;
 import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.app.node.service.transfer.ShardReader.Miss;
 import network.wcn.app.node.service.transfer.ShardReader.MissedException;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.api.RpcMethod;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.reference.ReferenceRecords;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.port.rpc.LinkException;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
+import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DataItem;
+import network.wcn.wire.storage.StorageCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +57,7 @@ import org.slf4j.LoggerFactory;
 final class ShardCopier implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ShardCopier.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
   private final ClusterLinks sources;
   private final RpcLink database;
@@ -161,6 +171,10 @@ final class ShardCopier implements AutoCloseable {
     boolean isStored = true;
     for (Optional<Pass> next = copy.nextPass(); next.isPresent(); next = copy.nextPass()) {
       Pass pass = next.get();
+      if (pass instanceof Pass.Ask ask) {
+        readRecords(copy, ask, effect.keyspaceVersion());
+        continue;
+      }
       try {
         isStored &=
             runPass(
@@ -175,7 +189,8 @@ final class ShardCopier implements AutoCloseable {
       }
     }
     if (copy.silentSource().isPresent()) {
-      return Optional.of(new Failure(copy.silentSource().getAsInt(), new Miss("it sends no status", FAILED)));
+      return Optional.of(
+          new Failure(copy.silentSource().getAsInt(), new Miss("it sends no status", FAILED)));
     }
     if (!isStored) {
       throw DatabaseWriter.refused(Refusal.diskFull());
@@ -194,6 +209,29 @@ final class ShardCopier implements AutoCloseable {
       throw new TransferException("the operator's own database sends no status: " + reason);
     }
     return reply;
+  }
+
+  /** Stops at the first failure. The copy then reports the keys that are still undecided. */
+  private void readRecords(ShardCopy copy, Pass.Ask ask, long keyspaceVersion) {
+    try {
+      RpcLink node = anyNodeOf(ask.slot());
+      for (RecordKey key : ask.keys()) {
+        StorageRequest request =
+            new StorageRequest(
+                new Operation.Get(key), OptionalLong.of(keyspaceVersion), Optional.empty());
+        RpcMethod method = StorageCodec.method(request.operation());
+        Bytes response =
+            node.callAndWait(
+                method, StorageCodec.encodeRequest(request), Deadline.after(ticker, READ_TIMEOUT));
+        if (!copy.onAnswer(key, StorageCodec.decodeResponse(method, response))) {
+          return;
+        }
+      }
+    } catch (MissedException | LinkException | MalformedMessageException e) {
+      log.atDebug().addKeyValue("slot", ask.slot()).setCause(e).log("Could not read a record");
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   private RpcLink linkOf(Pass pass) throws MissedException {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,15 +30,20 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.peers.PeerConnectionPolicy;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairProgress;
 import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.Provenance;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardTransfer;
@@ -58,6 +64,7 @@ import network.wcn.wire.storage.DataTransferCodec;
 import network.wcn.wire.storage.ReadDataMessage;
 import network.wcn.wire.storage.ReadDataRequest;
 import network.wcn.wire.storage.RepairCodec;
+import network.wcn.wire.storage.StorageCodec;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,7 +82,7 @@ class ShardCopierTest {
       keys(SHARDS::contains).limit(3).map(ShardCopierTest::record).toList();
   private static final DataItem.Frame OF_ANOTHER_SHARD =
       record(keys(shard -> shard.compareTo(RANGE.last()) > 0).findFirst().orElseThrow());
-  private static final RepairReply STATUS =
+  private static final RepairReply.Status STATUS =
       new RepairReply.Status(
           1,
           0,
@@ -458,6 +465,96 @@ class ShardCopierTest {
         return method.equals(StorageMethod.FORGET) ? sending() : transfer;
       }
     };
+  }
+
+  @Test
+  void aJoinersDatabaseInheritsTheLossOfItsSource() {
+    List<RepairRequest> toDatabase = new ArrayList<>();
+    FakeLink database =
+        new FakeLink(FakeLink.streaming(sending()).target()) {
+          @Override
+          public void call(
+              RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+            toDatabase.add(RepairCodec.decodeRequest(request));
+            outcome.answered(RepairCodec.encodeReply(STATUS));
+          }
+        };
+    RepairReply afterLoss = STATUS.withLoss(Optional.empty(), new Provenance(7, 0, 0));
+    ShardCopier copier =
+        copier(database, new FakeTransport(node -> answering(node, afterLoss, sendingNothing())));
+    ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
+
+    assertEquals(Optional.empty(), run(copier, new Attempt(1, join, List.of(0))));
+
+    assertEquals(new RepairRequest.InheritLoss(7), toDatabase.getLast());
+  }
+
+  /** One source has the value. Without the reference's vote, it may have had a majority. */
+  @Test
+  void aRebuildReadsAnUndecidedRecordFromAReplicaThatSendsNoShards() {
+    FakeLink database =
+        new FakeLink(FakeLink.streaming(sending()).target()) {
+          @Override
+          public void call(
+              RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+            outcome.answered(RepairCodec.encodeReply(STATUS));
+          }
+
+          @Override
+          public FrameStream open(RpcMethod method, Deadline deadline) {
+            return sendingNothing();
+          }
+        };
+    List<RpcMethod> reads = new ArrayList<>();
+    AtomicInteger exportCount = new AtomicInteger();
+    ShardCopier copier =
+        copier(
+            database,
+            new FakeTransport(node ->
+                new FakeLink(node) {
+                  @Override
+                  public void call(
+                      RpcMethod method, Bytes request, Deadline deadline, CallOutcome outcome) {
+                    if (method.equals(StorageMethod.REPAIR)) {
+                      outcome.answered(RepairCodec.encodeReply(STATUS));
+                    } else {
+                      reads.add(method);
+                      outcome.answered(
+                          StorageCodec.encodeResponse(
+                              StorageResponse.of(new Answer.Found(Optional.empty()))));
+                    }
+                  }
+
+                  @Override
+                  public FrameStream open(RpcMethod method, Deadline deadline) {
+                    boolean isFirstSource = exportCount.getAndIncrement() % 3 == 0;
+                    return isFirstSource
+                        ? sending(accepted(), item(liveRecord()), item(new DataItem.Done(1)))
+                        : sendingNothing();
+                  }
+                }));
+    ShardTransfer lost =
+        new ShardTransfer(SHARDS.ranges(), OptionalInt.empty(), List.of(1, 2, 3, 4));
+
+    assertEquals(Optional.empty(), run(copier, new Attempt(1, lost, List.of(1, 2, 3))));
+
+    assertEquals(List.of(StorageMethod.GET), reads);
+  }
+
+  private static DataItem.Frame liveRecord() {
+    return DataItem.Frame.of(
+        RECORDS.getFirst().recordKey(),
+        StoredRecord.value(Bytes.utf8("value"), Expiration.NEVER, new RecordVersion(1)));
+  }
+
+  private static QueuedFrames sendingNothing() {
+    return sending(accepted(), item(new DataItem.Done(0)));
+  }
+
+  private static Optional<ShardCopier.Failure> run(ShardCopier copier, Attempt attempt) {
+    ClusterView view = new TestNetwork().view();
+    copier.follow(view);
+    return copier.copy(new MigrationEffect.Copy(1, attempt, VERSION), view);
   }
 
   /** The source has missed a write, and has then got its TTL change. */
