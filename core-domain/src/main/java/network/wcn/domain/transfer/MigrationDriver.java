@@ -19,6 +19,7 @@ import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.transfer.MigrationStatus.Phase;
 import network.wcn.domain.transfer.TransferRecord.Stage;
@@ -495,7 +496,8 @@ public final class MigrationDriver {
     OptionalInt slot = poll.poll().source().isPresent() ? poll.poll().source() : slot();
     boolean mayHaveHadData =
         slot.isEmpty() || DataMark.mayHaveHadData(view.orElseThrow().contract(), slot.getAsInt());
-    scheduleOf(poll).ifPresent(current -> current.pollEnded(poll.poll(), reply, mayHaveHadData));
+    RepairReply meant = reply.under(NetworkReleases.of(view.orElseThrow()));
+    scheduleOf(poll).ifPresent(current -> current.pollEnded(poll.poll(), meant, mayHaveHadData));
   }
 
   /** Reports that all passes of a copy are complete, and its records are on disk. */

@@ -21,6 +21,7 @@ import network.wcn.domain.keyspace.Placement;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ReleaseFence;
 import network.wcn.domain.usage.Quotas;
 
 /**
@@ -151,6 +152,13 @@ public final class ViewFixture {
     FakeData data = new FakeData();
     data.quotas = quotas;
     data.keySpaces = registry;
+    return new ClusterViewReader(data, layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of));
+  }
+
+  /** Returns a reader for which every network is in native mode. */
+  public static ClusterViewReader nativeReader() {
+    FakeData data = new FakeData();
+    data.releases = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
     return new ClusterViewReader(data, layout -> KEYSPACES.computeIfAbsent(layout, Keyspace::of));
   }
 

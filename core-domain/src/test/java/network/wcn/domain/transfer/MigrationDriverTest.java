@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -34,6 +35,7 @@ import network.wcn.domain.membership.Ledger;
 import network.wcn.domain.membership.LedgerOutcome;
 import network.wcn.domain.membership.OperatorEntry;
 import network.wcn.domain.membership.ViewFixture;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
@@ -62,7 +64,7 @@ class MigrationDriverTest {
   private static final PeerId OTHER_NODE = ViewFixture.peer(JOINER, 1);
   private static final KeyspaceSpec SIX = ViewFixture.spec(List.of(0, 1, 2, 3, 4, 5));
 
-  private final ClusterViewReader reader = ViewFixture.reader();
+  private ClusterViewReader reader = ViewFixture.reader();
   private final List<String> log = new ArrayList<>();
   private final List<MigrationEffect.Copy> copies = new ArrayList<>();
   private Ledger ledger = newLedger();
@@ -90,6 +92,7 @@ class MigrationDriverTest {
   private boolean mayBeNewNetwork;
   private TransferSchedule.Finding finding = TransferSchedule.Finding.HOLDS_DATA;
   private final Map<Integer, TransferSchedule.FailureKind> probeMisses = new HashMap<>();
+  private int slotWithoutStatus = -1;
   private int copied;
   private int mostCopies = Integer.MAX_VALUE;
   private long now = 1_000 * SECOND;
@@ -204,6 +207,9 @@ class MigrationDriverTest {
           driver.probeSucceeded(probe, finding);
         }
       }
+      case MigrationEffect.Poll poll
+          when poll.poll().source().equals(OptionalInt.of(slotWithoutStatus)) ->
+          driver.pollEnded(poll, new RepairReply.Unsupported());
       case MigrationEffect.Poll poll -> {
         boolean isEmpty = poll.poll().source().stream().allMatch(probeMisses::containsKey);
         driver.pollEnded(
@@ -702,6 +708,17 @@ class MigrationDriverTest {
     missing = MissingShards.all(now);
     run(driver(2, ViewFixture.peer(2, 0)), 10);
     assertFalse(mayBeNewNetwork);
+  }
+
+  @Test
+  void inNativeModeAReplicaThatSendsNoStatusDoesNotCountAsComplete() {
+    reader = ViewFixture.nativeReader();
+    slotWithoutStatus = 1;
+    MigrationDriver driver = driverOfNewNetwork();
+
+    run(driver, 60);
+
+    assertEquals(Set.of(1), driver.status(now).awaited());
   }
 
   private MigrationDriver driverOfNewNetwork() {
