@@ -4,8 +4,11 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import network.wcn.domain.atomic.log.KeyLog;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -28,6 +31,11 @@ public final class SettlingRead extends MajorityRead {
   /** A younger copy may be a write in flight, or one that its client is about to repeat. */
   private static final long MIN_AGE_TO_REPLACE_SECONDS = 60;
 
+  /** A compare-and-set can be repeated for longer, and its log would then report it as applied. */
+  private static final long MIN_AGE_WITH_LOG_SECONDS = KeyLog.OUTCOME_RETENTION_SECONDS;
+
+  private static final int LOG_READ = -3;
+
   private final int slot;
   private final long repairBeganSeconds;
   private final Set<Integer> storing = new HashSet<>(8);
@@ -41,6 +49,10 @@ public final class SettlingRead extends MajorityRead {
 
   @Override
   protected void onReply(PendingCalls.Pending call, ReplicaReply reply) {
+    if (call.round() == LOG_READ) {
+      onLog(reply);
+      return;
+    }
     super.onReply(call, reply);
     if (call.round() == REPAIRS && reply.isDone()) {
       storing.remove(call.replica());
@@ -68,25 +80,53 @@ public final class SettlingRead extends MajorityRead {
     if (replica != slot || !copies.containsKey(slot)) {
       return;
     }
-    Optional<StoredRecord> own = Objects.requireNonNull(copies.get(slot)).record();
     Optional<StoredRecord> agreed = winner.orElseThrow().record();
-    long ownSeconds = own.map(record -> record.header().version().unixSeconds()).orElse(0L);
     if (!isOutvoted(slot)) {
       calls.answer(WriteCoordination.DONE);
     } else if (agreed.isPresent()
-        && own.map(agreed.get()::merge).orElse(agreed.get()).equals(agreed.get())) {
+        && ownCopy().map(agreed.get()::merge).orElse(agreed.get()).equals(agreed.get())) {
       store(agreed.get(), Set.of(slot));
-    } else if (ownSeconds + MIN_AGE_TO_REPLACE_SECONDS < context.nowUnixSeconds()) {
-      // The majority needs the new version of a value too, or its later TTL changes would lose.
-      store(
-          replacementOf(own.orElseThrow()),
-          winner.orElseThrow().liveUntil().isPresent() ? copies.keySet() : Set.of(slot));
-    } else if (ownSeconds > repairBeganSeconds) {
-      calls.answer(
-          WriteCoordination.DONE); // Like any write since then, it is left to a later repair.
+    } else if (ownSeconds() + MIN_AGE_WITH_LOG_SECONDS < context.nowUnixSeconds()) {
+      replaceOwnCopy();
+    } else if (ownSeconds() + MIN_AGE_TO_REPLACE_SECONDS < context.nowUnixSeconds()) {
+      RecordKey key = read.recordKey();
+      RecordKey log = KeyLog.stateKey(new MapKey(key.namespace(), key.key()));
+      calls.ask(slot, LOG_READ, new ReplicaRequest.Read(new Operation.Get(log), Optional.empty()));
+    } else {
+      keepOwnCopy();
+    }
+  }
+
+  private void onLog(ReplicaReply reply) {
+    if (reply.answer().orElse(null) instanceof Answer.Found(var log) && log.isEmpty()) {
+      replaceOwnCopy();
+    } else {
+      keepOwnCopy();
+    }
+  }
+
+  private void keepOwnCopy() {
+    if (ownSeconds() > repairBeganSeconds) {
+      // Like any write since then, it is left to a later repair.
+      calls.answer(WriteCoordination.DONE);
     } else {
       refuse(Refusal.network("a recent write has reached only a minority"));
     }
+  }
+
+  private void replaceOwnCopy() {
+    // The majority needs the new version of a value too, or its later TTL changes would lose.
+    store(
+        replacementOf(ownCopy().orElseThrow()),
+        winner.orElseThrow().liveUntil().isPresent() ? copies.keySet() : Set.of(slot));
+  }
+
+  private Optional<StoredRecord> ownCopy() {
+    return Objects.requireNonNull(copies.get(slot)).record();
+  }
+
+  private long ownSeconds() {
+    return ownCopy().map(record -> record.header().version().unixSeconds()).orElse(0L);
   }
 
   private StoredRecord replacementOf(StoredRecord outvoted) {

@@ -1,15 +1,20 @@
 package network.wcn.domain.reference;
 
+import static network.wcn.domain.replication.coordination.ReplicaGroup.MAP;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.NOW;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.twoDaysOld;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
+import static network.wcn.domain.replication.coordination.ReplicaGroup.version;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.dispatch.Coordinations;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.coordination.ReplicaGroup;
 import org.junit.jupiter.api.Test;
@@ -17,6 +22,7 @@ import org.junit.jupiter.api.Test;
 /** A full repair in compatible mode has found that the copy of replica 0 differs from another. */
 class SettlingReadTest {
   private static final StoredRecord AGREED = twoDaysOld("agreed");
+  private static final Expiration IN_AN_HOUR = new Expiration(NOW + 3_600);
 
   private final ReplicaGroup group = new ReplicaGroup();
 
@@ -78,6 +84,23 @@ class SettlingReadTest {
     assertThat(group.refusal().isNetwork()).isTrue();
 
     assertThat(ownValue()).contains(Bytes.utf8("in flight"));
+  }
+
+  @Test
+  void aCompareAndSetIsKeptWhileItsClientCanRepeatIt() {
+    group.store(single(), value("lock", 1), 0);
+    group.store(
+        KeyLog.stateKey(MAP), StoredRecord.value(Bytes.utf8("log"), IN_AN_HOUR, version(1)), 0);
+
+    group.replicas.now = NOW + 600;
+    vote(NOW + 600);
+    assertThat(group.refusal().isNetwork()).isTrue();
+    assertThat(group.stored(0, single())).contains(value("lock", 1));
+
+    group.replicas.now = NOW + 901;
+    vote(NOW + 901);
+    assertThat(group.stored(0, single()).orElseThrow().header().kind())
+        .isEqualTo(PayloadKind.TOMBSTONE);
   }
 
   @Test

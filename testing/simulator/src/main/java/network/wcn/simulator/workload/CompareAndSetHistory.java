@@ -14,6 +14,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.world.Clocks;
@@ -62,6 +63,10 @@ final class CompareAndSetHistory {
       return !isRefused && (lowestVersion.isNone() || !version.isAfter(lowestVersion));
     }
 
+    private long repeatableSeconds() {
+      return condition.isPresent() ? RequestLimits.MAX_COMPARE_AND_SET_AGE_SECONDS : 0;
+    }
+
     /**
      * Returns whether this is an unanswered compare-and-set, which may have a higher version than a
      * later plain write from a slow clock.
@@ -76,6 +81,7 @@ final class CompareAndSetHistory {
 
   private final RecordKey key;
   private final Clocks clocks;
+  private final boolean isMixed;
   private final List<Request> requests = new ArrayList<>();
 
   /** The applied compare-and-sets, by version. */
@@ -83,7 +89,8 @@ final class CompareAndSetHistory {
 
   private Start current = new Start(Optional.empty());
 
-  CompareAndSetHistory(RecordKey key, Clocks clocks) {
+  CompareAndSetHistory(RecordKey key, Clocks clocks, boolean isMixed) {
+    this.isMixed = isMixed;
     this.key = key;
     this.clocks = clocks;
   }
@@ -159,7 +166,7 @@ final class CompareAndSetHistory {
     require(!request.isRefused, Guarantee.CONDITIONS_HOLD, "a refused write took effect");
     if (!request.appliedVersion.isNone()) {
       require(
-          request.appliedVersion.equals(version),
+          request.appliedVersion.equals(version) || mayBeRestored(request, version),
           Guarantee.CONDITIONS_HOLD,
           "a write was applied twice");
       return;
@@ -183,6 +190,21 @@ final class CompareAndSetHistory {
           .limit(2)
           .forEach(this::requireNoWriteInBetween);
     }
+  }
+
+  /**
+   * Returns whether a full repair in compatible mode can have undone a later write, which gives the
+   * value of {@code request} a higher {@code version}. Nobody may have seen that write, or still be
+   * able to repeat it.
+   */
+  private boolean mayBeRestored(Request request, RecordVersion version) {
+    return isMixed
+        && version.isAfter(request.appliedVersion)
+        && requests.stream()
+            .anyMatch(later ->
+                later.appliedVersion.isNone()
+                    && later.mayBeAtOrAfter(request.appliedVersion)
+                    && later.sentSeconds + later.repeatableSeconds() < clocks.unixSeconds());
   }
 
   /**

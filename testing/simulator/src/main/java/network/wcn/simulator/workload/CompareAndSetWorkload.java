@@ -53,7 +53,7 @@ public final class CompareAndSetWorkload {
     this.random = world.splitRandom();
     this.records =
         Stream.of(FIELD, EXPIRING, WITH_PLAIN_WRITES)
-            .map(key -> new CompareAndSetHistory(key, world.clocks))
+            .map(key -> new CompareAndSetHistory(key, world.clocks, world.scenario.isMixed()))
             .toList();
     for (int i = 0; i < world.settings.clients(); i++) {
       clients.add(new SimulatedClient(world, world.clocks.newClock()));
