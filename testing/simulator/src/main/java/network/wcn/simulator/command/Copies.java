@@ -17,6 +17,7 @@ import network.wcn.domain.client.AttemptFailure;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.MissingShards;
 import network.wcn.domain.keyspace.ShardId;
+import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.map.MapState;
 import network.wcn.domain.membership.ClusterView;
 import network.wcn.domain.operation.Answer;
@@ -55,6 +56,11 @@ final class Copies {
     ShardId shard = ShardId.of(Gateway.KEY);
     ShardId ofNote = ShardId.of(Gateway.NOTE_KEY);
     for (int slot : view.primary().replicas(shard).slots()) {
+      // In compatible mode, a rebuild waits while any record's majority depends on the lost disk.
+      // Such a replica refuses reads, so it does not claim to hold anything.
+      if (!world.chain.isFinalized() && world.operator(slot).database.lacksAnyOf(ShardSet.ALL)) {
+        continue;
+      }
       // An older hash keeps its TTL in a note, whose shard may have other replicas.
       int noteSlot = view.primary().replicas(ofNote).slots().getFirst();
       copies.put(
