@@ -23,11 +23,14 @@ import network.wcn.domain.operation.Refusal;
  * What a node of a child network knows of a parent's view, and until when it may act on it. The
  * parent decides who may use the namespaces that it has handed over, and the child enforces that.
  *
- * <p>The node regularly asks the parent's nodes for their views. A view renews the lease if most of
- * the nodes that reply report exactly that view, and their operators hold a majority of some shard.
- * So one node with a false view decides nothing. A command that revokes a client or removes the
- * child waits until a majority of every shard has the change. So each later renewal sees the
- * change, and each earlier one ends within {@link KeySpaceRegistry#LEASE}.
+ * <p>The node regularly asks the parent's nodes for their views. It believes a view only if the
+ * operators that report it hold a majority of some shard in the view that it believed before; at
+ * first, if most of the registered nodes that reply report it. So a false view cannot name its own
+ * voters. A believed view renews the lease if such a majority of its own operators reports it.
+ *
+ * <p>A command that revokes a client or removes the child waits until a majority of every shard has
+ * the change. So each later renewal sees the change, and each earlier one ends within {@link
+ * KeySpaceRegistry#LEASE}.
  *
  * <p>Immutable. Times are those of the node's monotonic clock.
  *
@@ -40,17 +43,17 @@ public final class ParentLease {
       new ParentLease(Optional.empty(), Optional.empty(), Set.of(), OptionalLong.empty());
 
   private final Optional<ClusterView> view;
-  private final Optional<ClusterView> reportedView;
+  private final Optional<ClusterView> believedView;
   private final Set<Namespace> namespaces;
   private final OptionalLong renewedNanos;
 
   private ParentLease(
       Optional<ClusterView> view,
-      Optional<ClusterView> reportedView,
+      Optional<ClusterView> believedView,
       Set<Namespace> namespaces,
       OptionalLong renewedNanos) {
     this.view = view;
-    this.reportedView = reportedView;
+    this.believedView = believedView;
     this.namespaces = namespaces;
     this.renewedNanos = renewedNanos;
   }
@@ -58,46 +61,58 @@ public final class ParentLease {
   /**
    * Returns the lease after the parent's nodes have reported their views.
    *
+   * @param registered the parent's nodes at the time of the registration
    * @param askedNanos when the first of them was asked
    * @param reader has the parent's cluster key
    * @param leadsHere whether an entry of the parent has the address of this network
    */
   public ParentLease after(
       Map<PeerId, ContractView> replies,
+      Set<PeerId> registered,
       long askedNanos,
       ClusterViewReader reader,
       Predicate<KeySpaceRegistry.Entry> leadsHere) {
-    Optional<ClusterView> commonest =
+    Optional<ClusterView> believed =
         replies.values().stream()
-            .max(
-                Comparator.<ContractView>comparingInt(
-                        reported -> Collections.frequency(replies.values(), reported))
-                    .thenComparing(ContractView::version))
+            .distinct()
+            .filter(reported -> isBelievable(reported, replies, registered))
+            .max(Comparator.comparing(ContractView::version))
             .flatMap(reported -> successor(reported, reader));
-    if (commonest.isEmpty()) {
+    if (believed.isEmpty()) {
       return this;
     }
-    if (!isAgreed(commonest.get(), replies)) {
-      return new ParentLease(view, commonest, namespaces, renewedNanos);
+    if (!hasQuorum(believed.get().contract(), replies, believed.get())) {
+      return new ParentLease(view, believed, namespaces, renewedNanos);
     }
     return new ParentLease(
-        commonest,
-        commonest,
-        KeySpaces.of(commonest.get()).children().entries().stream()
+        believed,
+        believed,
+        KeySpaces.of(believed.get()).children().entries().stream()
             .filter(leadsHere)
             .map(KeySpaceRegistry.Entry::namespace)
             .collect(Collectors.toUnmodifiableSet()),
         OptionalLong.of(askedNanos));
   }
 
-  private static boolean isAgreed(ClusterView next, Map<PeerId, ContractView> replies) {
-    List<PeerId> nodes =
-        replies.keySet().stream()
-            .filter(node -> next.contract().equals(replies.get(node)))
-            .toList();
+  private boolean isBelievable(
+      ContractView reported, Map<PeerId, ContractView> replies, Set<PeerId> registered) {
+    if (believedView.isPresent()) {
+      return hasQuorum(reported, replies, believedView.get());
+    }
+    List<ContractView> votes =
+        registered.stream().filter(replies::containsKey).map(replies::get).toList();
+    return Collections.frequency(votes, reported) > votes.size() / 2;
+  }
+
+  /** Returns whether a majority of some shard of {@code voters} has replied {@code reported}. */
+  private static boolean hasQuorum(
+      ContractView reported, Map<PeerId, ContractView> replies, ClusterView voters) {
     Set<Integer> slots =
-        nodes.stream().flatMap(node -> next.slotsOfNode(node).stream()).collect(Collectors.toSet());
-    return nodes.size() > replies.size() / 2 && next.primary().spareReplicas(slots::contains) < 0;
+        replies.keySet().stream()
+            .filter(node -> reported.equals(replies.get(node)))
+            .flatMap(node -> voters.slotsOfNode(node).stream())
+            .collect(Collectors.toSet());
+    return voters.primary().spareReplicas(slots::contains) < 0;
   }
 
   /** Returns {@code reported} decoded, unless it is invalid or older than the lease's view. */
@@ -117,12 +132,9 @@ public final class ParentLease {
     return view;
   }
 
-  /**
-   * Returns the view that most nodes last reported, even if they were too few. It says only which
-   * nodes to ask next.
-   */
-  public Optional<ClusterView> reportedView() {
-    return reportedView;
+  /** Returns the latest believed view, which says which nodes to ask but gives no rights. */
+  public Optional<ClusterView> believedView() {
+    return believedView;
   }
 
   /** Returns whether the lease was renewed by a request that was sent at {@code askedNanos}. */

@@ -1,11 +1,13 @@
 package network.wcn.domain.auth;
 
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.Namespace;
@@ -37,6 +39,8 @@ class ParentLeaseTest {
 
   private final ClientRights rights = new ClientRights("child", true, _ -> true);
   private final ClusterView child = ViewFixture.view(ViewFixture.sixOperators());
+  private Set<PeerId> registered =
+      IntStream.range(0, 6).mapToObj(slot -> ViewFixture.peer(slot, 0)).collect(toSet());
   private Quotas named = Quotas.NONE;
   private ParentLease lease = ParentLease.NONE;
 
@@ -49,7 +53,9 @@ class ParentLeaseTest {
         replies.containsValue(REMOVED)
             ? KeySpaceRegistry.EMPTY
             : KeySpaceRegistry.EMPTY.withPending("eu", NAMESPACE);
-    lease = lease.after(replies, askedNanos, ViewFixture.readerWith(registry, named), _ -> true);
+    lease =
+        lease.after(
+            replies, registered, askedNanos, ViewFixture.readerWith(registry, named), _ -> true);
   }
 
   private Optional<Refusal> refusalAt(long nowNanos, PeerId client) {
@@ -103,13 +109,23 @@ class ParentLeaseTest {
   }
 
   @Test
-  void aMinoritysViewGivesAddressesButNoRights() {
+  void aMinorityCannotChooseWhichNodesAreAskedNext() {
     receive(0, REGISTERED, REGISTERED, REGISTERED);
 
-    receive(1, FALSE);
+    receive(1, FALSE, REGISTERED);
 
-    assertThat(lease.reportedView().map(ClusterView::contract)).contains(FALSE);
+    assertThat(lease.believedView().map(ClusterView::contract)).contains(REGISTERED);
     assertThat(lease.listsClient(STRANGER)).isFalse();
+  }
+
+  @Test
+  void theOnlyRegisteredNodeGivesAddressesButNoRights() {
+    registered = Set.of(ViewFixture.peer(0, 0));
+
+    receive(0, REGISTERED);
+
+    assertThat(lease.believedView().map(ClusterView::contract)).contains(REGISTERED);
+    assertThat(refusalAt(0, CLIENT)).contains(Refusal.Kind.PARENT_UNREACHABLE.refusal());
   }
 
   @Test

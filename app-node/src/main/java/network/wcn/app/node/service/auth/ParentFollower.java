@@ -167,14 +167,16 @@ public final class ParentFollower implements AutoCloseable {
     /** Returns the registered nodes and those of the latest view. */
     private Set<LinkTarget> allNodes() {
       Set<LinkTarget> all = new HashSet<>(nodesOf(view -> view.primary().members()));
-      for (String node : address.nodes()) {
-        all.add(ListedNode.targetOf(node));
-      }
+      all.addAll(registeredNodes());
       return all;
     }
 
+    private List<LinkTarget> registeredNodes() {
+      return address.nodes().stream().map(ListedNode::targetOf).toList();
+    }
+
     private Set<LinkTarget> nodesOf(Function<ClusterView, List<Integer>> slots) {
-      return lease.reportedView().filter(this::provesKey).stream()
+      return lease.believedView().filter(this::provesKey).stream()
           .flatMap(view -> slots.apply(view).stream().flatMap(slot -> view.nodes(slot).stream()))
           .map(node -> addresses.primary(node, Api.CLUSTER))
           .collect(Collectors.toSet());
@@ -214,8 +216,12 @@ public final class ParentFollower implements AutoCloseable {
       for (Thread call : calls) {
         call.join();
       }
-      lease = lease.after(replies, askedNanos, new ClusterViewReader(data), this::leadsHere);
-      lease.reportedView().map(ClusterView::contract).ifPresent(addresses::follow);
+      Set<PeerId> registered =
+          registeredNodes().stream().map(LinkTarget::peer).collect(Collectors.toSet());
+      lease =
+          lease.after(
+              replies, registered, askedNanos, new ClusterViewReader(data), this::leadsHere);
+      lease.believedView().map(ClusterView::contract).ifPresent(addresses::follow);
       leases.put(registration, lease);
       return lease.wasRenewedAt(askedNanos);
     }
