@@ -113,10 +113,10 @@ public final class EvmClusterContract implements ClusterContract {
     return Providers.isDevelopmentChain(chain.chainId()) ? view() : safeReader.read();
   }
 
-  /** A development chain is its own provider, so other operators know no better. */
+  /** A development chain is no exception, because any provider can claim to be one. */
   @Override
   public boolean trustsOneProvider() {
-    return !Providers.isDevelopmentChain(chain.chainId());
+    return true;
   }
 
   @Override

@@ -12,12 +12,10 @@ import java.math.BigInteger;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import network.wcn.adapter.evm.provider.EvmSettings;
 import network.wcn.adapter.evm.provider.Providers;
 import network.wcn.adapter.evm.provider.Queries;
 import network.wcn.adapter.evm.rpc.Hex;
@@ -76,12 +74,8 @@ class UntrustedProvidersIT extends EvmFaultFixture {
   }
 
   @Test
-  void onlyOneProviderOfARealChainNeedsTheOtherOperators() {
-    faulty.change("eth_chainId", _ -> TextNode.valueOf("0xa"));
-    var optimism = EvmSettings.of(List.of(faulty.url()), OptionalLong.empty(), Optional.empty());
-
-    assertTrue(reader(contract, optimism).trustsOneProvider());
-    assertFalse(reader(contract, chain.httpUrl()).trustsOneProvider());
+  void oneProviderNeedsTheOtherOperatorsEvenIfItClaimsADevelopmentChain() {
+    assertTrue(reader(contract, chain.httpUrl()).trustsOneProvider());
     assertFalse(twoOf(chain.httpUrl(), chain.webSocketUrl()).trustsOneProvider());
   }
 

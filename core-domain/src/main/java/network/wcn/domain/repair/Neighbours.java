@@ -60,7 +60,8 @@ public record Neighbours(
     return slot == ownSlot
         && isNative == NetworkReleases.of(view).isNative()
         && keyspaceVersion == view.contract().keyspaceVersion()
-        && isMigrating == view.migration().isPresent();
+        && isMigrating == view.migration().isPresent()
+        && keyspace.equals(view.primary());
   }
 
   /** Returns whether no migration has completed since these neighbours were found. */

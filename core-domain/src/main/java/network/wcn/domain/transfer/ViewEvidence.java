@@ -43,20 +43,9 @@ public sealed interface ViewEvidence {
 
     @Override
     public boolean confirms(ContractView ownView, int slot) {
-      // A false view could also change a placement, or move the operator to another slot.
-      List<ContractView> comparable =
-          others.stream()
-              .filter(view -> view.settings().extra().equals(ownView.settings().extra()))
-              .filter(view -> operatorAt(view, slot).equals(operatorAt(ownView, slot)))
-              .toList();
+      // A view that lists no other operator must not confirm itself.
       return Assignment.of(ownView, slot).equals(Assignment.of(current, slot))
-          && 1 + agreeingCount(comparable, ownView, slot) > operatorCount(ownView) / 2;
-    }
-
-    private static Optional<OperatorId> operatorAt(ContractView view, int slot) {
-      return slot < view.operatorSlots().size()
-          ? view.operatorSlots().get(slot).map(OperatorEntry::id)
-          : Optional.empty();
+          && agreeingCount(others, ownView, slot) >= Math.max(1, operatorCount(ownView) / 2);
     }
   }
 
@@ -83,9 +72,18 @@ public sealed interface ViewEvidence {
   }
 
   private static long agreeingCount(List<ContractView> views, ContractView ownView, int slot) {
+    // A false view could also change a placement, or move the operator to another slot.
     return views.stream()
+        .filter(view -> view.settings().extra().equals(ownView.settings().extra()))
+        .filter(view -> operatorAt(view, slot).equals(operatorAt(ownView, slot)))
         .map(view -> Assignment.of(view, slot))
         .filter(Assignment.of(ownView, slot)::equals)
         .count();
+  }
+
+  private static Optional<OperatorId> operatorAt(ContractView view, int slot) {
+    return slot < view.operatorSlots().size()
+        ? view.operatorSlots().get(slot).map(OperatorEntry::id)
+        : Optional.empty();
   }
 }

@@ -44,8 +44,6 @@ public interface ClusterContract extends AutoCloseable {
    * Returns whether views come from one provider that nothing checks. A node then deletes shards
    * only if other operators have the same view. The default is right if a quorum vouches for each
    * view.
-   *
-   * @throws ChainException if that depends on the chain, which cannot be reached
    */
   default boolean trustsOneProvider() {
     return false;
