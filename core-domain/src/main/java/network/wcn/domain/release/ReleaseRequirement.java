@@ -20,6 +20,9 @@ public record ReleaseRequirement(Release release, boolean includesDatabase) {
   public static final ReleaseRequirement LONG_TTLS =
       new ReleaseRequirement(ReleaseFence.PREVIOUS, /* includesDatabase= */ true);
 
+  /** Earlier releases serve a namespace even if all of its named clients are revoked. */
+  public static final ReleaseRequirement CLOSED_NAMESPACES = toFinalize(new Release(0, 9, 0));
+
   /** Returns what finalizing {@code release} requires. */
   public static ReleaseRequirement toFinalize(Release release) {
     return new ReleaseRequirement(release.withoutPatch(), /* includesDatabase= */ true);
@@ -32,6 +35,11 @@ public record ReleaseRequirement(Release release, boolean includesDatabase) {
         .finalized()
         .map(ReleaseRequirement::toFinalize)
         .or(() -> Optional.of(LONG_TTLS).filter(unused -> allowsLongTtls));
+  }
+
+  /** Returns whether the finalized release keeps out every server that does not meet this. */
+  public boolean isEnsuredBy(NetworkReleases releases) {
+    return !releases.canFinalize(release);
   }
 
   /** Returns whether a node that lists these {@linkplain FeatureList features} meets this. */

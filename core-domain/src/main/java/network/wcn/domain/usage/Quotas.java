@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
@@ -92,9 +93,14 @@ public final class Quotas implements AddedSetting {
 
   /** Returns whether {@code namespace} belongs to named clients, and all of them are revoked. */
   public static boolean isRevoked(ClusterView view, Namespace namespace) {
-    List<ClientQuota> named = of(view).owners.getOrDefault(namespace, List.of());
+    return of(view).isRevoked(namespace, view::isClient);
+  }
+
+  /** Returns whether {@code namespace} belongs to named clients, and none of them is listed. */
+  public boolean isRevoked(Namespace namespace, Predicate<PeerId> isListed) {
+    List<ClientQuota> named = owners.getOrDefault(namespace, List.of());
     for (ClientQuota owner : named) {
-      if (view.isClient(owner.client())) {
+      if (isListed.test(owner.client())) {
         return false;
       }
     }

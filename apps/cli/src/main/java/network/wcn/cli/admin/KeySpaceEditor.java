@@ -11,6 +11,7 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.cli.probe.SkippedOperators;
 import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.ClusterKey;
@@ -18,9 +19,12 @@ import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
 import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Changes a network's {@link KeySpaceRegistry} step by step, and waits until its nodes follow.
@@ -122,6 +126,26 @@ public record KeySpaceEditor(
     }
     if (!entries.isEmpty()) {
       waitUntil("the key spaces refuse the client too", KeySpaceRegistry.timeToEndLeases());
+    }
+  }
+
+  /**
+   * Checks that every node refuses a namespace whose named clients are all revoked.
+   *
+   * @throws CommandException if that is not certain
+   */
+  public void requireClosedNamespaces(List<NodeOperator> operators) {
+    ContractView current = view();
+    ReleaseRequirement requirement = ReleaseRequirement.CLOSED_NAMESPACES;
+    if (requirement.isEnsuredBy(ReleaseSettings.in(current.settings()))) {
+      return;
+    }
+    List<String> problems =
+        new ReleaseCheck(requirement, /* mayBeDown= */ false).problems(current, operators);
+    if (!problems.isEmpty()) {
+      throw new CommandException(
+          "the client's identity is refused, but other clients can use its namespace key until every machine runs %s or later. Upgrade or start these, and repeat this command:\n\t%s"
+              .formatted(requirement.release(), String.join("\n\t", problems)));
     }
   }
 

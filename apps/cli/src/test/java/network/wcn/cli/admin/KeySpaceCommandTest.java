@@ -22,7 +22,9 @@ import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.identity.SecretKey;
@@ -124,6 +126,37 @@ class KeySpaceCommandTest {
 
     assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
         .hasMessageContaining("can still use the key space eu");
+  }
+
+  @Test
+  void aNamespaceIsClosedOnlyOnceEveryNodeIsUpgraded() {
+    try (ProbedNode node = new ProbedNode(network::view)) {
+      List<NodeOperator> operators =
+          List.of(network.readable(1).withNodes(List.of(node.endpoint())));
+      node.upgradeTo(new Release(0, 8, 0));
+
+      assertThatThrownBy(() -> editor(_ -> {}).requireClosedNamespaces(operators))
+          .hasMessageContaining("other clients can use its namespace key");
+
+      node.upgradeTo(ReleaseFence.OWN);
+      editor(_ -> {}).requireClosedNamespaces(operators);
+    }
+  }
+
+  @Test
+  void aFinalizedReleaseClosesANamespaceWhateverANodeRuns() {
+    NetworkReleases finalized = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
+    network.submit(
+        OWNER,
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(network.view().settings(), finalized)));
+    try (ProbedNode node = new ProbedNode(network::view)) {
+      node.upgradeTo(new Release(0, 8, 0));
+
+      editor(_ -> {})
+          .requireClosedNamespaces(
+              List.of(network.readable(1).withNodes(List.of(node.endpoint()))));
+    }
   }
 
   @Test

@@ -16,6 +16,7 @@ import network.wcn.app.network.plan.Client;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.client.ClientConfig;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
@@ -168,16 +169,26 @@ final class AccessCommands {
             before.plan().client(name).map(Client::peer).orElseGet(() -> PeerId.parse(name));
         unlist(network, peer);
         network.synchronize();
+        ObservedNetwork after = network.observe();
+        KeySpaceEditor editor = KeySpaceCommand.editor(network, options);
         try {
-          KeySpaceCommand.editor(network, options).awaitRevocation(network.plan().clusterKey());
+          editor.awaitRevocation(after.plan().clusterKey());
+          if (after
+              .plan()
+              .client(name)
+              .flatMap(Client::namespace)
+              .filter(after::isClosed)
+              .isPresent()) {
+            editor.requireClosedNamespaces(after.operators());
+          }
         } catch (CommandException e) {
           throw new CommandException(
               "the revocation is stored, but not in force everywhere: " + e.getMessage(), e);
         }
-        List<String> remainingClients = network.observe().clientNames();
+        List<String> remainingClients = after.clientNames();
         options.answer(
             "%s has no access any more. The clients are %s.%n%s"
-                .formatted(name, remainingClients, describeNamespace(network.plan())),
+                .formatted(name, remainingClients, describeNamespace(after.plan())),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)

@@ -9,10 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
+import network.wcn.wire.identity.SecretKey;
 import network.wcn.wire.onchain.OnChainData;
 
 /**
@@ -103,6 +105,12 @@ public record ObservedNetwork(ContractView view, List<NodeOperator> operators, N
         .flatMap(operator -> operator.clients().stream())
         .map(AuthorizedClient::peerId)
         .collect(Collectors.toCollection(LinkedHashSet::new));
+  }
+
+  /** Returns whether the namespace of this key has named clients, and all of them are revoked. */
+  public boolean isClosed(SecretKey namespaceKey) {
+    return SealedPlan.quotas(plan, view.settings())
+        .isRevoked(Namespace.ofKey(namespaceKey.publicKey()), listedClients()::contains);
   }
 
   /** Returns the names of the clients that have access, or their peer IDs if they have no name. */
