@@ -134,25 +134,28 @@ record LaterChanges(
    * Returns the backup's network with these changes.
    *
    * @param keySpaces the values of {@code --key-space}
+   * @param granted the values of {@code --grant}
    * @param warnings receives what the owner has to do about the changes
    */
-  ObservedNetwork applied(List<String> keySpaces, Consumer<String> warnings) {
+  ObservedNetwork applied(List<String> keySpaces, List<String> granted, Consumer<String> warnings) {
     KeySpaceRegistry registry = registry(keySpaces);
+    ObservedNetwork lost = ObservedNetwork.of(viewWith(registry), plan);
+    NetworkPlan known = latest.orElse(lost).plan();
+    List<String> namesWithAccess = namesWithAccess(known, granted);
     for (KeySpaceRegistry.Entry entry : registry.entries()) {
       warnings.accept(
           "the namespace %s stays closed until you repeat key-space add %s, or key-space remove if it has left that key space"
               .formatted(entry.namespace(), entry.name()));
     }
-    ObservedNetwork lost = ObservedNetwork.of(viewWith(registry), plan);
-    NetworkPlan known = latest.orElse(lost).plan();
     Set<PeerId> kept = latest.map(ObservedNetwork::listedClients).orElse(Set.of());
-    Set<String> namesWithAccess = Set.copyOf(known.namesWithAccess());
     Map<String, Client> clients = new LinkedHashMap<>(lost.plan().clients());
     clients.replaceAll((name, client) -> {
       if (!client.hasAccess() || kept.contains(client.peer())) {
         return client;
       }
-      return namesWithAccess.contains(name) ? client.renewed() : client.withAccess(false);
+      // A gateway's password and certificates come from its identity, even while it is revoked.
+      Client renewed = client.renewed();
+      return namesWithAccess.contains(name) ? renewed : renewed.withAccess(false);
     });
     known.clients().forEach(isSameNetwork ? clients::put : clients::putIfAbsent);
     ObservedNetwork next =
@@ -179,6 +182,27 @@ record LaterChanges(
                   next.plan().namesWithAccess()));
     }
     return next;
+  }
+
+  /**
+   * Returns the clients that get access. A new identity is not enough for one that was revoked
+   * after the backup, because its access would open its namespace for the leaked key too.
+   */
+  private List<String> namesWithAccess(NetworkPlan known, List<String> granted) {
+    List<String> candidates = known.namesWithAccess();
+    if (latest.isPresent()) {
+      if (!granted.isEmpty()) {
+        throw new CommandException(
+            "the owner's directory knows which clients have access, so omit --grant");
+      }
+      return candidates;
+    }
+    if (!candidates.containsAll(granted) || (granted.isEmpty() && !candidates.isEmpty())) {
+      throw new CommandException(
+          "without the owner's directory, it is not known whom you have revoked since the backup. Pass --grant with those of these clients that keep their access: "
+              + String.join(",", candidates));
+    }
+    return granted;
   }
 
   /**

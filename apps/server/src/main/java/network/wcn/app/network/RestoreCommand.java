@@ -86,6 +86,14 @@ final class RestoreCommand implements Callable<Integer> {
   private List<String> keySpaces = List.of();
 
   @Option(
+      names = "--grant",
+      split = ",",
+      paramLabel = "CLIENT",
+      description =
+          "A client that keeps its access; the others are revoked. Required without the owner's directory.")
+  private List<String> granted = List.of();
+
+  @Option(
       names = "--rehearsal",
       description =
           "Make a copy beside the running network, without scheduled backups. This is implied if only the new machines are on loopback.")
@@ -176,7 +184,7 @@ final class RestoreCommand implements Callable<Integer> {
                               + " previous key is kept as owner/%1$s.key")
                           .formatted(view.owner(), keyFile, owner.id())));
       LaterChanges changes = LaterChanges.find(keyFile, backup.header().view(), sealed);
-      ObservedNetwork lost = changes.applied(keySpaces, options::warn);
+      ObservedNetwork lost = changes.applied(keySpaces, granted, options::warn);
       boolean isRehearsal = rehearses || (isOnLoopback(freshPlan) && !isOnLoopback(sealed));
       if (isRehearsal) {
         lost = forRehearsal(lost);

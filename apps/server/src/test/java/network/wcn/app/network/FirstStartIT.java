@@ -64,7 +64,7 @@ class FirstStartIT {
     int basePort = TestPorts.reserve(50);
     String _ =
         wcn(
-                "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --rehearsal --host 127.0.0.1 --base-port %2$s --out %3$s/net",
+                "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --grant client,gateway,shop --rehearsal --host 127.0.0.1 --base-port %2$s --out %3$s/net",
                 ReleasedKeySpaceTest.FIXTURE, basePort, directory)
             .done();
     machine = directory.resolve("net/127.0.0.1");

@@ -127,7 +127,7 @@ class GrowingNetworkIT {
     FileTree.remove(root.resolve("net"));
     String _ =
         wcn(
-                "network restore %1$s/all.wcn --key-file %1$s/owner.key --key-space none --out %1$s/again --host %2$s --base-port %3$d",
+                "network restore %1$s/all.wcn --key-file %1$s/owner.key --key-space none --grant client --out %1$s/again --host %2$s --base-port %3$d",
                 root, hosts, BASE_PORT)
             .done();
     try (LocalMachines machines = new LocalMachines(root.resolve("again"))) {

@@ -74,7 +74,7 @@ class InterruptedCommandsTest {
             + BACKUP
             + "/format-1.wcn --key-file "
             + BACKUP
-            + "/owner.key --key-space none --rehearsal --host 192.0.2.1"
+            + "/owner.key --key-space none --grant client,gateway --rehearsal --host 192.0.2.1"
       })
   void aNewDirectoryIsWholeOnceTheCommandIsRepeated(String command) throws IOException {
     Path model = root.resolve("model");

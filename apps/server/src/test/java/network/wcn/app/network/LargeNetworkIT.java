@@ -96,7 +96,7 @@ class LargeNetworkIT {
           "restore",
           () ->
               run(
-                  "network restore %1$s/all.wcn --key-file %1$s/owner.key --key-space none %2$s --out %3$s"
+                  "network restore %1$s/all.wcn --key-file %1$s/owner.key --key-space none --grant client %2$s --out %3$s"
                       .formatted(root, newNetwork, network)));
       Files.delete(root.resolve("all.wcn"));
       step("load", this::load);

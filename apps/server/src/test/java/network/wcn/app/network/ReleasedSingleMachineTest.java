@@ -38,7 +38,7 @@ class ReleasedSingleMachineTest {
   void theBackupIsRestoredWithAllRecordsAndClients() throws IOException {
     Commands.Result restored =
         wcn(
-            "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --rehearsal --host 127.0.0.1 --out %2$s/net --json",
+            "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --grant client,gateway --rehearsal --host 127.0.0.1 --out %2$s/net --json",
             FIXTURE, directory);
 
     assertThat(restored.json().path("records").asInt()).isEqualTo(17);

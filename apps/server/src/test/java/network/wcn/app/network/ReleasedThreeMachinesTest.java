@@ -53,7 +53,7 @@ class ReleasedThreeMachinesTest {
   void theBackupIsRestoredWithAllRecordsAndClients() throws IOException {
     Commands.Result restored =
         wcn(
-            "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --rehearsal --host 127.0.0.1 --host 127.0.0.2 --host 127.0.0.3 --out %2$s/net --json",
+            "network restore %1$s/backup.wcn --key-file %1$s/owner.key --key-space none --grant client,gateway,shop --rehearsal --host 127.0.0.1 --host 127.0.0.2 --host 127.0.0.3 --out %2$s/net --json",
             FIXTURE, directory);
 
     assertThat(restored.json().path("records").asInt()).isEqualTo(14);

@@ -62,7 +62,11 @@ class RestoreCommandTest {
   private Commands.Result restore(Path backup, Path key, String options) {
     return wcn(
         "network restore %s --key-file %s --rehearsal --out %s/%s%s",
-        backup, key, root, options, key.startsWith(root) ? "" : " --key-space none");
+        backup,
+        key,
+        root,
+        options,
+        key.startsWith(root) ? "" : " --key-space none --grant client,gateway");
   }
 
   private NetworkPlan restored(String name, String options) {
@@ -296,7 +300,7 @@ class RestoreCommandTest {
         restore(
                 root.resolve("all.wcn"),
                 root.resolve("copy.key"),
-                "again --host 127.0.0.1 --key-space eu=client")
+                "again --host 127.0.0.1 --key-space eu=client --grant client,gateway")
             .done();
 
     ObservedNetwork again = ObservedNetwork.of(savedView("again"), plan);
@@ -307,6 +311,24 @@ class RestoreCommandTest {
     assertThat(
             KeySpaceSettings.in(again.view().settings()).refusalOf(namespace, /* isRead= */ true))
         .isPresent();
+  }
+
+  @Test
+  void withOnlyTheKeyANamespaceStaysClosedUnlessTheOwnerNamesItsClient() throws IOException {
+    SecretKey leaked = SecretKey.random();
+    NetworkPlan plan = restored("lost", "--host 127.0.0.1").withClient("shop", Client.of(leaked));
+    backUp(plan);
+    Path backup = root.resolve("all.wcn");
+    Path copy = Files.copy(KEY, root.resolve("copy.key"));
+    String options = "again --host 127.0.0.1 --key-space none";
+    assertThat(restore(backup, copy, options).err()).contains("--grant", "client,gateway,shop");
+    assertThat(restore(backup, copy, options + " --grant shpo").err()).contains("Pass --grant");
+
+    String _ = restore(backup, copy, options + " --grant client,gateway").done();
+
+    ObservedNetwork again = ObservedNetwork.of(savedView("again"), plan);
+    assertThat(again.clientNames()).containsExactly("client", "gateway");
+    assertThat(again.isClosed(leaked)).isTrue();
   }
 
   @Test
@@ -523,10 +545,9 @@ class RestoreCommandTest {
   @Test
   void aBackupOfEitherModeIsRestoredIntoFilesOfTheNewestFormat() throws IOException {
     assertThat(
-            restore(
-                    FIXTURES.resolve("format-2.wcn"),
-                    FIXTURES.resolve("format-2.key"),
-                    "net --host 192.0.2.1")
+            wcn(
+                    "network restore %1$s/format-2.wcn --key-file %1$s/format-2.key --key-space none --grant client --rehearsal --host 192.0.2.1 --out %2$s/net",
+                    FIXTURES, root)
                 .done())
         .contains("contain 1 records");
     NetworkPlan _ = restored("unfinalized", "--host 192.0.2.1");

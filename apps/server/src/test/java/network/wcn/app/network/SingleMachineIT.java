@@ -180,7 +180,7 @@ class SingleMachineIT {
   void aMachineWhoseLoadHasFailedDoesNotStartWithoutItsRecords() throws IOException {
     String _ =
         wcn(
-                "network restore %1$s/format-1.wcn --key-file %1$s/owner.key --key-space none --rehearsal --host 127.0.0.1 --base-port %2$d --out %3$s",
+                "network restore %1$s/format-1.wcn --key-file %1$s/owner.key --key-space none --grant client,gateway --rehearsal --host 127.0.0.1 --base-port %2$d --out %3$s",
                 "src/test/resources/backup", basePort, folder)
             .done();
     Path machine = folder.resolve("127.0.0.1");
