@@ -66,6 +66,9 @@ final class AccessCommands {
             + " key and its previous namespace."
       })
   static final class Grant implements Callable<Integer> {
+    private static final String REOPENED =
+        "\nIts namespace was closed. It is open again, also for the key in earlier files.";
+
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
     @Parameters(
@@ -86,7 +89,9 @@ final class AccessCommands {
       NetworkDirectory directory = options.directory();
       try (Closeable _ = directory.lock();
           RunningNetwork network = options.connect()) {
-        Client client = client(network.plan());
+        ObservedNetwork before = network.observe();
+        Client client = client(before);
+        boolean reopens = client.namespace().filter(before::isClosed).isPresent();
         network.change(plan ->
             plan.client(name)
                     .filter(known -> known.hasAccess() || known.peer().equals(client.peer()))
@@ -99,17 +104,20 @@ final class AccessCommands {
         network.synchronize();
         Path file = directory.clientFile(name);
         options.answer(
-            "%s has access. Give it %s, which has the key to its data.".formatted(name, file),
+            "%s has access. Give it %s, which has the key to its data.%s"
+                .formatted(name, file, reopens ? REOPENED : ""),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)
                 .put("peer_id", peer)
-                .put("client_file", file));
+                .put("client_file", file)
+                .put("reopened", reopens));
       }
       return ExitStatus.DONE;
     }
 
-    private Client client(NetworkPlan plan) {
+    private Client client(ObservedNetwork network) {
+      NetworkPlan plan = network.plan();
       Path file = options.directory().clientFile(name);
       Optional<SecretKey> ownNamespace = namespaceOf(plan, name);
       Optional<SecretKey> sharedNamespace =
@@ -124,6 +132,11 @@ final class AccessCommands {
           && sharedNamespace.isPresent()
           && !ownNamespace.equals(sharedNamespace)) {
         throw new CommandException(file + " has the key of another namespace; choose another name");
+      }
+      if (ownNamespace.isEmpty() && sharedNamespace.filter(network::isClosed).isPresent()) {
+        throw new CommandException(
+            "%s is revoked, so its namespace is closed. To open it again, also for a key that has leaked, first run wcn network grant %1$s"
+                .formatted(partner.orElseThrow()));
       }
       Optional<Client> activeClient = plan.client(name).filter(Client::hasAccess);
       if (activeClient.isPresent() && ownNamespace.isEmpty() && !Files.exists(file)) {

@@ -1,6 +1,7 @@
 package network.wcn.app.network;
 
 import static network.wcn.harness.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -178,6 +179,18 @@ class NewNetworkIT {
 
     assertEquals(1, machines.client("borrowed.json", "get draft").status());
     assertTrue(told.contains("closed to every client"), told);
+  }
+
+  @Test
+  void onlyAGrantOfItsOwnClientOpensAClosedNamespaceAndSaysSo() {
+    assertThat(machines.network("grant wiki").done()).doesNotContain("open again");
+    String _ = machines.network("revoke wiki").done();
+
+    Commands.Result shared = machines.network("grant editor --share-with wiki");
+
+    assertEquals(1, shared.status());
+    assertThat(shared.err()).contains("first run wcn network grant wiki");
+    assertThat(machines.network("grant wiki").done()).contains("open again");
   }
 
   @Test
