@@ -15,6 +15,7 @@ import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.cli.probe.SkippedOperators;
 import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
@@ -106,6 +107,35 @@ public record KeySpaceEditor(
   }
 
   /**
+   * Waits until the key space that stores {@code namespace}, if there is one, admits the clients
+   * that the current view lists.
+   *
+   * @throws CommandException if that is not certain
+   */
+  public void awaitGrant(Namespace namespace, ClusterKey parentKey) {
+    ContractView current = view();
+    Optional<KeySpaceRegistry.Entry> entry =
+        KeySpaceSettings.in(current.settings()).find(namespace).filter(own -> !own.isPending());
+    if (entry.isEmpty()) {
+      return;
+    }
+    String name = entry.get().name();
+    if (ignoresParent(entry.get(), parentKey)) {
+      throw new CommandException(
+          "the key space %s, which an earlier release has registered, admits no new client. Upgrade and finalize that network, and repeat key-space add"
+              .formatted(name));
+    }
+    int _ = awaitNodesOrWarn(current, parentKey);
+    waitUntil(name + " admits the client too", KeySpaceRegistry.LEASE);
+  }
+
+  private static boolean ignoresParent(KeySpaceRegistry.Entry entry, ClusterKey parentKey) {
+    return KeySpaceAddress.open(entry.lastAddress(), parentKey)
+        .filter(address -> !address.followsParent())
+        .isPresent();
+  }
+
+  /**
    * Waits until this network and its key spaces refuse the clients that the current view does not
    * list.
    *
@@ -116,9 +146,7 @@ public record KeySpaceEditor(
     int _ = awaitNodesOrWarn(current, parentKey);
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(current.settings()).entries();
     for (KeySpaceRegistry.Entry entry : entries) {
-      if (KeySpaceAddress.open(entry.lastAddress(), parentKey)
-          .filter(address -> !address.followsParent())
-          .isPresent()) {
+      if (ignoresParent(entry, parentKey)) {
         throw new CommandException(
             "the client can still use the key space %s, which an earlier release has registered. Upgrade and finalize that network, and repeat key-space add and then this command"
                 .formatted(entry.name()));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,6 +117,29 @@ class KeySpaceCommandTest {
     assertThat(waits)
         .containsOnly(Map.entry(Duration.ofSeconds(25), REGISTERED.withoutAddress("eu")));
     assertThat(registry()).isEqualTo(KeySpaceRegistry.EMPTY);
+  }
+
+  @Test
+  void aGrantWaitsForALeaseOnlyIfItsNamespaceIsInAKeySpace() {
+    edit(_ -> REGISTERED);
+    unlistNodes();
+    List<Duration> waits = new ArrayList<>();
+
+    editor(waits::add)
+        .awaitGrant(Namespace.ofKey(SecretKey.random().publicKey()), ContractFixture.KEY);
+    assertThat(waits).isEmpty();
+
+    editor(waits::add).awaitGrant(Namespace.SHARED, ContractFixture.KEY);
+    assertThat(waits).containsExactly(KeySpaceRegistry.LEASE);
+  }
+
+  @Test
+  void aGrantFailsWhileAKeySpaceOfAnEarlierReleaseIgnoresIt() {
+    Bytes address = new KeySpaceAddress(ContractFixture.KEY, List.of()).seal(ContractFixture.KEY);
+    edit(_ -> REGISTERED.withAddress("eu", Namespace.SHARED, address));
+
+    assertThatThrownBy(() -> editor(_ -> {}).awaitGrant(Namespace.SHARED, ContractFixture.KEY))
+        .hasMessageContaining("admits no new client");
   }
 
   @Test

@@ -18,6 +18,7 @@ import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.client.ClientConfig;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.NodeOperator;
@@ -102,6 +103,7 @@ final class AccessCommands {
         listOnAllMachines(network, peer);
 
         network.synchronize();
+        client.namespace().ifPresent(key -> awaitKeySpace(network, key));
         Path file = directory.clientFile(name);
         options.answer(
             "%s has access. Give it %s, which has the key to its data.%s"
@@ -114,6 +116,16 @@ final class AccessCommands {
                 .put("reopened", reopens));
       }
       return ExitStatus.DONE;
+    }
+
+    private void awaitKeySpace(RunningNetwork network, SecretKey namespaceKey) {
+      try {
+        KeySpaceCommand.editor(network, options)
+            .awaitGrant(Namespace.ofKey(namespaceKey.publicKey()), network.plan().clusterKey());
+      } catch (CommandException e) {
+        throw new CommandException(
+            "the grant is stored, but not in force everywhere: " + e.getMessage(), e);
+      }
     }
 
     private Client client(ObservedNetwork network) {

@@ -115,7 +115,7 @@ class KeySpaceIT {
     String _ = parent.network("grant shop --share-with client").done();
     ClientConfig shop = ClientConfig.read(net.resolve("clients/shop.json"));
     try (WcnClient granted = WcnClient.builder().config(shop).connect()) {
-      await().ignoreExceptions().untilAsserted(() -> granted.records().set("order", "paid", TTL));
+      granted.records().set("order", "paid", TTL);
 
       String _ = parent.network("revoke shop").done();
 
