@@ -246,6 +246,12 @@ public final class Reporter {
     return epoch;
   }
 
+  /** Returns how much of the epoch was observed of the least observed operator, in percent. */
+  public int observedPercent(Epoch epoch, List<EpochSamples> samplesPerOracle) {
+    return OperatorUptime.observedPercent(
+        epoch, chain.registry().eligible(epoch), samplesPerOracle);
+  }
+
   private void submit(Epoch epoch, long revision) {
     List<EpochSamples> samplesPerOracle = collectSamples(epoch);
     AuditedReport audited = compute(epoch, samplesPerOracle);
@@ -261,8 +267,7 @@ public final class Reporter {
     if (refusal.isPresent()) {
       throw new IncentiveRefusedException(refusal.get());
     }
-    int observedPercent =
-        OperatorUptime.observedPercent(epoch, chain.registry().eligible(epoch), samplesPerOracle);
+    int observedPercent = observedPercent(epoch, samplesPerOracle);
     if (observedPercent < minObservedPercent) {
       throw new TooFewSamplesException(epoch, observedPercent);
     }

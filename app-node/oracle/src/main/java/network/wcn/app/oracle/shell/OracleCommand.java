@@ -121,8 +121,8 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       name = "report",
       description = {
         "Computes an epoch's report from samples, and compares its hash with the chain's.",
-        "Exits with status 1 if they differ. Anybody can run it, with RPC_PROVIDER_URL"
-            + " and REWARDS_CONTRACT_ADDRESS."
+        "Exits with status 1 if they differ, or if too little of the epoch was observed. Anybody"
+            + " can run it, with RPC_PROVIDER_URL and REWARDS_CONTRACT_ADDRESS."
       })
   int report(@Mixin Output output, @Mixin SampleOptions source) {
     source.check(output);
@@ -144,7 +144,14 @@ public class OracleCommand extends CommandGroup implements TopLevelCommand {
       Bytes hash = reporter.hash(report);
       boolean followsEarlierRules = !hash.equals(reporter.hash(reporter.compute(epoch, samples)));
       return new ReportOutput(
-              report, hash, followsEarlierRules, signers, accepted, chain.isVoided(epoch))
+              report,
+              hash,
+              followsEarlierRules,
+              reporter.observedPercent(epoch, samples),
+              settings.minObservedPercent(),
+              signers,
+              accepted,
+              chain.isVoided(epoch))
           .print(output);
     }
   }

@@ -19,11 +19,15 @@ import network.wcn.domain.incentive.Scores;
  * @param followsEarlierRules whether only the rules of an earlier release give this report. A
  *     single oracle can move the result under those, and the chain does not say which release sent
  *     it
+ * @param observedPercent how much of the epoch the samples cover
+ * @param minObservedPercent below this, an oracle sends no report
  */
 record ReportOutput(
     AuditedReport audited,
     Bytes hash,
     boolean followsEarlierRules,
+    int observedPercent,
+    int minObservedPercent,
     Signers signers,
     Optional<AcceptedReport> accepted,
     boolean isVoided) {
@@ -59,6 +63,7 @@ record ReportOutput(
     }
     Optional<String> chainHash = accepted.map(onChain -> "0x" + onChain.hash().toHex());
     lines.add(signers.line());
+    lines.add("Observed: " + observedPercent + " % of the epoch");
     lines.add("Hash: 0x" + hash.toHex());
     lines.add(
         matches
@@ -71,6 +76,12 @@ record ReportOutput(
       lines.add(
           "WARNING: only the rules of an earlier release give this report, and they pay for"
               + " unobserved time or let one oracle decide a latency or a penalty. The report is wrong unless such a release sent it.");
+    }
+    boolean isObservedEnough = observedPercent >= minObservedPercent;
+    if (!isObservedEnough) {
+      lines.add(
+          "TOO LITTLE was observed: a report needs %d %%, unless the owner has decided to pay by these samples (ORACLE_MIN_OBSERVED_PERCENT)."
+              .formatted(minObservedPercent));
     }
     if (isVoided) {
       lines.add("The report of this epoch was voided.");
@@ -85,8 +96,10 @@ record ReportOutput(
             .put("hash", "0x" + hash.toHex())
             .put("chain_hash", chainHash)
             .put("matches", matches)
+            .put("observed_percent", observedPercent)
+            .put("observed_enough", isObservedEnough)
             .put("earlier_rules", followsEarlierRules)
             .put("voided", isVoided));
-    return matches.orElse(true) ? ExitStatus.DONE : ExitStatus.FAILED;
+    return matches.orElse(true) && isObservedEnough ? ExitStatus.DONE : ExitStatus.FAILED;
   }
 }

@@ -123,6 +123,17 @@ class AccountsIT {
   }
 
   @Test
+  void aMatchingReportOfAWeekThatWasHardlyObservedFailsItsCheck() {
+    reportAWeekWith8000Reads();
+
+    CommandRun check = oracleWith(Map.of("ORACLE_DIR", directory.toString()), "report");
+
+    assertThat(check.status()).isOne();
+    assertThat(check.out()).contains("Observed: 0 %", "the same hash", "TOO LITTLE");
+    assertThat(oracle("report").status()).as("with a minimum of 0").isZero();
+  }
+
+  @Test
   @Tag("accounts")
   void anybodyComputesTheAccountsOnTheChainFromThePublishedSamples() throws IOException {
     reportAWeekWith8000Reads();
