@@ -87,6 +87,11 @@ public record KeySpaceRegistry(List<Entry> entries) {
           : sealedAddress;
     }
 
+    /** Returns whether a restore knows of the key space, but not where it may still be running. */
+    public boolean isRestoredWithoutAddress() {
+      return isRestored() && lastAddress().equals(CLOSED);
+    }
+
     public boolean isBeingRemoved() {
       return sealedAddress.equals(BEING_REMOVED);
     }

@@ -146,6 +146,11 @@ public record KeySpaceEditor(
     int _ = awaitNodesOrWarn(current, parentKey);
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(current.settings()).entries();
     for (KeySpaceRegistry.Entry entry : entries) {
+      if (entry.isRestoredWithoutAddress()) {
+        throw new CommandException(
+            "the client may still use the key space %s, whose address and release the restore did not know. Repeat key-space add and then this command"
+                .formatted(entry.name()));
+      }
       if (ignoresParent(entry, parentKey)) {
         throw new CommandException(
             "the client can still use the key space %s, which an earlier release has registered. Upgrade and finalize that network, and repeat key-space add and then this command"

@@ -217,6 +217,15 @@ class KeySpaceCommandTest {
   }
 
   @Test
+  void aRevocationFailsWhileARestoreKnowsOnlyTheNameOfAKeySpace() {
+    edit(old -> old.withPending("eu", Namespace.SHARED).withoutReads(Namespace.SHARED).restored());
+    unlistNodes();
+
+    assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
+        .hasMessageContaining("may still use the key space eu");
+  }
+
+  @Test
   void aChildAcceptsANamespaceOfOneParentAtATime(@TempDir Path directory) throws IOException {
     String accept =
         "admin key-space accept eu --yes --namespace " + Namespace.SHARED + " --network ";
