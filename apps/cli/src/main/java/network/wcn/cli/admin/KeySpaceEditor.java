@@ -11,16 +11,21 @@ import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.command.CommandShell;
 import network.wcn.app.base.command.JsonObject;
 import network.wcn.app.base.command.Output;
+import network.wcn.cli.probe.ReleaseCheck;
 import network.wcn.cli.probe.SkippedOperators;
 import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.ClusterKey;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeEndpoint;
+import network.wcn.domain.membership.NodeOperator;
+import network.wcn.domain.release.ReleaseRequirement;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.onchain.KeySpaceSettings;
 import network.wcn.wire.onchain.OnChainData;
+import network.wcn.wire.onchain.ReleaseSettings;
 
 /**
  * Changes a network's {@link KeySpaceRegistry} step by step, and waits until its nodes follow.
@@ -102,6 +107,35 @@ public record KeySpaceEditor(
   }
 
   /**
+   * Waits until the key space that stores {@code namespace}, if there is one, admits the clients
+   * that the current view lists.
+   *
+   * @throws CommandException if that is not certain
+   */
+  public void awaitGrant(Namespace namespace, ClusterKey parentKey) {
+    ContractView current = view();
+    Optional<KeySpaceRegistry.Entry> entry =
+        KeySpaceSettings.in(current.settings()).find(namespace).filter(own -> !own.isPending());
+    if (entry.isEmpty()) {
+      return;
+    }
+    String name = entry.get().name();
+    if (ignoresParent(entry.get(), parentKey)) {
+      throw new CommandException(
+          "the key space %s, which an earlier release has registered, admits no new client. Upgrade and finalize that network, and repeat key-space add"
+              .formatted(name));
+    }
+    int _ = awaitNodesOrWarn(current, parentKey);
+    waitUntil(name + " admits the client too", KeySpaceRegistry.LEASE);
+  }
+
+  private static boolean ignoresParent(KeySpaceRegistry.Entry entry, ClusterKey parentKey) {
+    return KeySpaceAddress.open(entry.lastAddress(), parentKey)
+        .filter(address -> !address.followsParent())
+        .isPresent();
+  }
+
+  /**
    * Waits until this network and its key spaces refuse the clients that the current view does not
    * list.
    *
@@ -112,9 +146,12 @@ public record KeySpaceEditor(
     int _ = awaitNodesOrWarn(current, parentKey);
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(current.settings()).entries();
     for (KeySpaceRegistry.Entry entry : entries) {
-      if (KeySpaceAddress.open(entry.lastAddress(), parentKey)
-          .filter(address -> !address.followsParent())
-          .isPresent()) {
+      if (entry.isRestoredWithoutAddress()) {
+        throw new CommandException(
+            "the client may still use the key space %s, whose address and release the restore did not know. Repeat key-space add and then this command"
+                .formatted(entry.name()));
+      }
+      if (ignoresParent(entry, parentKey)) {
         throw new CommandException(
             "the client can still use the key space %s, which an earlier release has registered. Upgrade and finalize that network, and repeat key-space add and then this command"
                 .formatted(entry.name()));
@@ -122,6 +159,26 @@ public record KeySpaceEditor(
     }
     if (!entries.isEmpty()) {
       waitUntil("the key spaces refuse the client too", KeySpaceRegistry.timeToEndLeases());
+    }
+  }
+
+  /**
+   * Checks that every node refuses a namespace whose named clients are all revoked.
+   *
+   * @throws CommandException if that is not certain
+   */
+  public void requireClosedNamespaces(List<NodeOperator> operators) {
+    ContractView current = view();
+    ReleaseRequirement requirement = ReleaseRequirement.CLOSED_NAMESPACES;
+    if (requirement.isEnsuredBy(ReleaseSettings.in(current.settings()))) {
+      return;
+    }
+    List<String> problems =
+        new ReleaseCheck(requirement, /* mayBeDown= */ false).problems(current, operators);
+    if (!problems.isEmpty()) {
+      throw new CommandException(
+          "the client's identity is refused, but other clients can use its namespace key until every machine runs %s or later. Upgrade or start these, and repeat this command:\n\t%s"
+              .formatted(requirement.release(), String.join("\n\t", problems)));
     }
   }
 

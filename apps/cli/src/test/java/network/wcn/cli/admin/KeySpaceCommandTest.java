@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,9 @@ import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.release.NetworkReleases;
+import network.wcn.domain.release.Release;
 import network.wcn.domain.release.ReleaseFence;
 import network.wcn.wire.encryption.KeySpaceAddress;
 import network.wcn.wire.identity.SecretKey;
@@ -117,6 +120,29 @@ class KeySpaceCommandTest {
   }
 
   @Test
+  void aGrantWaitsForALeaseOnlyIfItsNamespaceIsInAKeySpace() {
+    edit(_ -> REGISTERED);
+    unlistNodes();
+    List<Duration> waits = new ArrayList<>();
+
+    editor(waits::add)
+        .awaitGrant(Namespace.ofKey(SecretKey.random().publicKey()), ContractFixture.KEY);
+    assertThat(waits).isEmpty();
+
+    editor(waits::add).awaitGrant(Namespace.SHARED, ContractFixture.KEY);
+    assertThat(waits).containsExactly(KeySpaceRegistry.LEASE);
+  }
+
+  @Test
+  void aGrantFailsWhileAKeySpaceOfAnEarlierReleaseIgnoresIt() {
+    Bytes address = new KeySpaceAddress(ContractFixture.KEY, List.of()).seal(ContractFixture.KEY);
+    edit(_ -> REGISTERED.withAddress("eu", Namespace.SHARED, address));
+
+    assertThatThrownBy(() -> editor(_ -> {}).awaitGrant(Namespace.SHARED, ContractFixture.KEY))
+        .hasMessageContaining("admits no new client");
+  }
+
+  @Test
   void aRevocationFailsWhileAKeySpaceOfAnEarlierReleaseIgnoresIt() {
     Bytes address = new KeySpaceAddress(ContractFixture.KEY, List.of()).seal(ContractFixture.KEY);
     edit(_ -> REGISTERED.withAddress("eu", Namespace.SHARED, address));
@@ -124,6 +150,37 @@ class KeySpaceCommandTest {
 
     assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
         .hasMessageContaining("can still use the key space eu");
+  }
+
+  @Test
+  void aNamespaceIsClosedOnlyOnceEveryNodeIsUpgraded() {
+    try (ProbedNode node = new ProbedNode(network::view)) {
+      List<NodeOperator> operators =
+          List.of(network.readable(1).withNodes(List.of(node.endpoint())));
+      node.upgradeTo(new Release(0, 8, 0));
+
+      assertThatThrownBy(() -> editor(_ -> {}).requireClosedNamespaces(operators))
+          .hasMessageContaining("other clients can use its namespace key");
+
+      node.upgradeTo(ReleaseFence.OWN);
+      editor(_ -> {}).requireClosedNamespaces(operators);
+    }
+  }
+
+  @Test
+  void aFinalizedReleaseClosesANamespaceWhateverANodeRuns() {
+    NetworkReleases finalized = NetworkReleases.NONE.finalizing(ReleaseFence.OWN);
+    network.submit(
+        OWNER,
+        new ContractCall.UpdateSettings(
+            ReleaseSettings.appliedTo(network.view().settings(), finalized)));
+    try (ProbedNode node = new ProbedNode(network::view)) {
+      node.upgradeTo(new Release(0, 8, 0));
+
+      editor(_ -> {})
+          .requireClosedNamespaces(
+              List.of(network.readable(1).withNodes(List.of(node.endpoint()))));
+    }
   }
 
   @Test
@@ -157,6 +214,15 @@ class KeySpaceCommandTest {
           .hasMessageContaining("can still use the key space eu");
       assertThatThrownBy(() -> remove(_ -> {})).hasMessageContaining("keep acknowledging writes");
     }
+  }
+
+  @Test
+  void aRevocationFailsWhileARestoreKnowsOnlyTheNameOfAKeySpace() {
+    edit(old -> old.withPending("eu", Namespace.SHARED).withoutReads(Namespace.SHARED).restored());
+    unlistNodes();
+
+    assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
+        .hasMessageContaining("may still use the key space eu");
   }
 
   @Test

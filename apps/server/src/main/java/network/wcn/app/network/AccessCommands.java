@@ -16,7 +16,9 @@ import network.wcn.app.network.plan.Client;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
 import network.wcn.app.network.running.RunningNetwork;
+import network.wcn.cli.admin.KeySpaceEditor;
 import network.wcn.client.ClientConfig;
+import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.AuthorizedClient;
 import network.wcn.domain.membership.NodeOperator;
@@ -65,6 +67,9 @@ final class AccessCommands {
             + " key and its previous namespace."
       })
   static final class Grant implements Callable<Integer> {
+    private static final String REOPENED =
+        "\nIts namespace was closed. It is open again, also for the key in earlier files.";
+
     @Mixin private DirectoryOptions options = new DirectoryOptions();
 
     @Parameters(
@@ -85,7 +90,9 @@ final class AccessCommands {
       NetworkDirectory directory = options.directory();
       try (Closeable _ = directory.lock();
           RunningNetwork network = options.connect()) {
-        Client client = client(network.plan());
+        ObservedNetwork before = network.observe();
+        Client client = client(before);
+        boolean reopens = client.namespace().filter(before::isClosed).isPresent();
         network.change(plan ->
             plan.client(name)
                     .filter(known -> known.hasAccess() || known.peer().equals(client.peer()))
@@ -96,19 +103,33 @@ final class AccessCommands {
         listOnAllMachines(network, peer);
 
         network.synchronize();
+        client.namespace().ifPresent(key -> awaitKeySpace(network, key));
         Path file = directory.clientFile(name);
         options.answer(
-            "%s has access. Give it %s, which has the key to its data.".formatted(name, file),
+            "%s has access. Give it %s, which has the key to its data.%s"
+                .formatted(name, file, reopens ? REOPENED : ""),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)
                 .put("peer_id", peer)
-                .put("client_file", file));
+                .put("client_file", file)
+                .put("reopened", reopens));
       }
       return ExitStatus.DONE;
     }
 
-    private Client client(NetworkPlan plan) {
+    private void awaitKeySpace(RunningNetwork network, SecretKey namespaceKey) {
+      try {
+        KeySpaceCommand.editor(network, options)
+            .awaitGrant(Namespace.ofKey(namespaceKey.publicKey()), network.plan().clusterKey());
+      } catch (CommandException e) {
+        throw new CommandException(
+            "the grant is stored, but not in force everywhere: " + e.getMessage(), e);
+      }
+    }
+
+    private Client client(ObservedNetwork network) {
+      NetworkPlan plan = network.plan();
       Path file = options.directory().clientFile(name);
       Optional<SecretKey> ownNamespace = namespaceOf(plan, name);
       Optional<SecretKey> sharedNamespace =
@@ -123,6 +144,11 @@ final class AccessCommands {
           && sharedNamespace.isPresent()
           && !ownNamespace.equals(sharedNamespace)) {
         throw new CommandException(file + " has the key of another namespace; choose another name");
+      }
+      if (ownNamespace.isEmpty() && sharedNamespace.filter(network::isClosed).isPresent()) {
+        throw new CommandException(
+            "%s is revoked, so its namespace is closed. To open it again, also for a key that has leaked, first run wcn network grant %1$s"
+                .formatted(partner.orElseThrow()));
       }
       Optional<Client> activeClient = plan.client(name).filter(Client::hasAccess);
       if (activeClient.isPresent() && ownNamespace.isEmpty() && !Files.exists(file)) {
@@ -168,16 +194,26 @@ final class AccessCommands {
             before.plan().client(name).map(Client::peer).orElseGet(() -> PeerId.parse(name));
         unlist(network, peer);
         network.synchronize();
+        ObservedNetwork after = network.observe();
+        KeySpaceEditor editor = KeySpaceCommand.editor(network, options);
         try {
-          KeySpaceCommand.editor(network, options).awaitRevocation(network.plan().clusterKey());
+          editor.awaitRevocation(after.plan().clusterKey());
+          if (after
+              .plan()
+              .client(name)
+              .flatMap(Client::namespace)
+              .filter(after::isClosed)
+              .isPresent()) {
+            editor.requireClosedNamespaces(after.operators());
+          }
         } catch (CommandException e) {
           throw new CommandException(
               "the revocation is stored, but not in force everywhere: " + e.getMessage(), e);
         }
-        List<String> remainingClients = network.observe().clientNames();
+        List<String> remainingClients = after.clientNames();
         options.answer(
             "%s has no access any more. The clients are %s.%n%s"
-                .formatted(name, remainingClients, describeNamespace(network.plan())),
+                .formatted(name, remainingClients, describeNamespace(after.plan())),
             new JsonObject()
                 .put("result", "done")
                 .put("name", name)
