@@ -319,7 +319,13 @@ public final class CombinedSimulation {
               && !record.wasWrittenBetween(since, Long.MAX_VALUE);
       for (int slot : replicasOf(record.key)) {
         Optional<StoredRecord> leftover = world.operator(slot).database.store.read(record.key);
-        if (isGone && leftover.isPresent()) {
+        // The key's log passes a version of the wrong clocks on to its other records.
+        boolean isYoung =
+            faults.hasClockSteps()
+                && leftover
+                    .filter(left -> left.header().version().unixSeconds() > since)
+                    .isPresent();
+        if (isGone && leftover.isPresent() && !isYoung) {
           return Optional.of(
               "operator %d has %s for %s".formatted(slot, leftover.get(), record.key));
         }

@@ -262,7 +262,8 @@ public final class Faults {
    * theirs.
    */
   private boolean canTolerateLoss() {
-    return world.scenario.geography().isEmpty()
+    // In compatible mode, a rebuild of an earlier round can still be waiting for its operator.
+    return (world.scenario.geography().isEmpty() && !world.isRebuilding())
         || isMinority(
             operator -> away.contains(operator) || operator.database.lacksAnyOf(ShardSet.ALL));
   }
