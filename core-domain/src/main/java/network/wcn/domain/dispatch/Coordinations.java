@@ -6,6 +6,7 @@ import java.util.function.IntSupplier;
 import network.wcn.domain.atomic.coordination.KeyCoordination;
 import network.wcn.domain.atomic.coordination.KeyReadCoordination;
 import network.wcn.domain.atomic.coordination.OverwritingCoordination;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.atomic.log.KeyUpdate;
 import network.wcn.domain.atomic.log.MapPurge;
 import network.wcn.domain.atomic.log.RecordUpdate;
@@ -132,7 +133,8 @@ public final class Coordinations {
    */
   public static Coordination ofVote(
       RecordKey key, int slot, long repairBeganSeconds, CoordinationContext context) {
-    return new SettlingRead(key, slot, repairBeganSeconds, context);
+    RecordKey log = KeyLog.stateKey(new MapKey(key.namespace(), key.key()));
+    return new SettlingRead(key, log, slot, repairBeganSeconds, context);
   }
 
   /** Returns the coordination that frees the space of a deleted or expired map. */

@@ -4,17 +4,16 @@ import java.util.HashSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
-import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.replication.coordination.CoordinationContext;
 import network.wcn.domain.replication.coordination.PendingCalls;
 import network.wcn.domain.replication.coordination.RecordCopy;
@@ -31,18 +30,25 @@ public final class SettlingRead extends MajorityRead {
   /** A younger copy may be a write in flight, or one that its client is about to repeat. */
   private static final long MIN_AGE_TO_REPLACE_SECONDS = 60;
 
-  /** A compare-and-set can be repeated for longer, and its log would then report it as applied. */
-  private static final long MIN_AGE_WITH_LOG_SECONDS = KeyLog.OUTCOME_RETENTION_SECONDS;
+  /**
+   * A compare-and-set can be repeated for longer, and its log would then report it as applied. The
+   * margin covers the differences between clocks.
+   */
+  private static final long MIN_AGE_WITH_LOG_SECONDS =
+      RequestLimits.MAX_COMPARE_AND_SET_AGE_SECONDS + 300;
 
   private static final int LOG_READ = -3;
 
+  private final RecordKey log;
   private final int slot;
   private final long repairBeganSeconds;
   private final Set<Integer> storing = new HashSet<>(8);
 
+  /** Creates the vote on {@code key}, whose compare-and-sets are logged in {@code log}. */
   public SettlingRead(
-      RecordKey key, int slot, long repairBeganSeconds, CoordinationContext context) {
+      RecordKey key, RecordKey log, int slot, long repairBeganSeconds, CoordinationContext context) {
     super(new Operation.Get(key), context);
+    this.log = log;
     this.slot = slot;
     this.repairBeganSeconds = repairBeganSeconds;
   }
@@ -89,8 +95,6 @@ public final class SettlingRead extends MajorityRead {
     } else if (ownSeconds() + MIN_AGE_WITH_LOG_SECONDS < context.nowUnixSeconds()) {
       replaceOwnCopy();
     } else if (ownSeconds() + MIN_AGE_TO_REPLACE_SECONDS < context.nowUnixSeconds()) {
-      RecordKey key = read.recordKey();
-      RecordKey log = KeyLog.stateKey(new MapKey(key.namespace(), key.key()));
       calls.ask(slot, LOG_READ, new ReplicaRequest.Read(new Operation.Get(log), Optional.empty()));
     } else {
       keepOwnCopy();
@@ -98,7 +102,7 @@ public final class SettlingRead extends MajorityRead {
   }
 
   private void onLog(ReplicaReply reply) {
-    if (reply.answer().orElse(null) instanceof Answer.Found(var log) && log.isEmpty()) {
+    if (reply.answer().orElse(null) instanceof Answer.Found(var found) && found.isEmpty()) {
       replaceOwnCopy();
     } else {
       keepOwnCopy();

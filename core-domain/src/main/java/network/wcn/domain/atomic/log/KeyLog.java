@@ -59,7 +59,7 @@ public record KeyLog(
   /**
    * How long an outcome is kept. This exceeds the possible clock difference between two requests.
    */
-  public static final long OUTCOME_RETENTION_SECONDS = 900;
+  private static final long OUTCOME_RETENTION_SECONDS = 900;
 
   /** The byte after the namespace in the keys of an acceptor's two records. */
   private static final byte LOG_KIND = 2;
