@@ -46,7 +46,11 @@ public final class SettlingRead extends MajorityRead {
 
   /** Creates the vote on {@code key}, whose compare-and-sets are logged in {@code log}. */
   public SettlingRead(
-      RecordKey key, RecordKey log, int slot, long repairBeganSeconds, CoordinationContext context) {
+      RecordKey key,
+      RecordKey log,
+      int slot,
+      long repairBeganSeconds,
+      CoordinationContext context) {
     super(new Operation.Get(key), context);
     this.log = log;
     this.slot = slot;

@@ -42,8 +42,9 @@ import network.wcn.domain.record.StoredRecord;
  * <p>Any other key is read again, from all replicas at once, until that holds. Plain writes may
  * keep it from ever holding. So a key is also whole if the next pass shows that it has had no step.
  *
- * <p>Logs are not stored, because the restored network would commit a step whose predecessor the
- * backup may lack. A step that is stored in part is {@linkplain #completions completed} instead.
+ * <p>A log is stored without its writes, because the restored network would commit a step whose
+ * predecessor the backup may lack. A step that is stored in part is {@linkplain #completions
+ * completed} instead.
  *
  * <p>Not thread-safe.
  */
@@ -220,21 +221,28 @@ public final class BackupCopy {
 
   /**
    * Returns the missing writes of each key's latest step, if the backup has any other of them. That
-   * step was chosen, but the sources may have got only what a read has repaired.
+   * step was chosen, but the sources may have got only what a read has repaired. Also returns the
+   * logs, so that tokens keep increasing and no repeated request is decided again.
    */
   public Map<RecordKey, StoredRecord> completions() {
     Map<RecordKey, StoredRecord> missing = new LinkedHashMap<>();
-    logs.forEach((key, log) -> {
-      Map<RecordKey, StoredRecord> writes =
-          new HashMap<>(
-              KeyLog.of(key, KeyLog.encodedIn(Optional.of(log)), nowUnixSeconds)
-                  .orElse(KeyLog.EMPTY)
-                  .writes());
-      if (writes
-          .entrySet()
-          .removeIf(write -> storedStates.contains(stateOf(write.getKey(), write.getValue())))) {
+    logs.forEach((key, state) -> {
+      KeyLog log =
+          KeyLog.of(key, KeyLog.encodedIn(Optional.of(state)), nowUnixSeconds).orElse(KeyLog.EMPTY);
+      Map<RecordKey, StoredRecord> writes = new HashMap<>(log.writes());
+      boolean hasStep =
+          writes.isEmpty()
+              || writes
+                  .entrySet()
+                  .removeIf(
+                      write -> storedStates.contains(stateOf(write.getKey(), write.getValue())));
+      if (hasStep) {
         writes.values().removeIf(StoredRecord::isTtlChange);
         writes.forEach((target, write) -> missing.put(target, withPurgePending(target, write)));
+      }
+      if (state.isLive(nowUnixSeconds)) {
+        KeyLog kept = (hasStep ? log : log.withUnknownOutcomes()).withoutWrites();
+        missing.put(KeyLog.stateKey(key), kept.stateAt(state.header().version()));
       }
     });
     return missing;

@@ -9,12 +9,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.Keyspace;
 import network.wcn.domain.keyspace.Placements;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -54,6 +58,39 @@ class BackupCopyTest {
     assertEquals(
         Map.of(0, SHARD, 2, SHARD), copy.beginPass(THREE, Set.of(1)).orElseThrow().sources());
     assertTrue(copy.toStore(2, KEY, value("a", 48)).isPresent());
+  }
+
+  @Test
+  void aRepeatedRequestIsReportedAsAppliedOnlyIfTheBackupHasItsWrite() {
+    assertEquals(Answer.Decided.Outcome.APPLIED, outcomeAfterRestore(/* hasWrite= */ true));
+    assertEquals(Answer.Decided.Outcome.UNKNOWN, outcomeAfterRestore(/* hasWrite= */ false));
+  }
+
+  private static Answer.Decided.Outcome outcomeAfterRestore(boolean hasWrite) {
+    MapKey key = new MapKey(KEY.namespace(), KEY.key());
+    StoredRecord write = value("a", 0);
+    RecordVersion version = write.header().version();
+    UpdateId id = new UpdateId(1, UpdateId.FIRST_SEQUENCE, version);
+    KeyLog log =
+        new KeyLog(
+            Map.of(KEY, write),
+            NOW * 1_000,
+            version,
+            List.of(new KeyLog.Outcome(id, version)),
+            RecordVersion.NONE,
+            Optional.empty());
+    BackupCopy copy = without();
+    assertEquals(Optional.empty(), copy.toStore(0, KeyLog.stateKey(key), log.stateAt(version)));
+    if (hasWrite) {
+      assertTrue(copy.toStore(0, KEY, write).isPresent());
+    }
+
+    Optional<StoredRecord> state =
+        Optional.ofNullable(copy.completions().get(KeyLog.stateKey(key)));
+    KeyLog restored = KeyLog.of(key, KeyLog.encodedIn(state), NOW).orElseThrow();
+    assertEquals(Map.of(), restored.writes());
+    assertEquals(version, restored.latest());
+    return restored.earlierAnswer(id).orElseThrow().outcome();
   }
 
   @Test

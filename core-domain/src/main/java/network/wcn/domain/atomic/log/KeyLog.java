@@ -193,6 +193,15 @@ public record KeyLog(
     return new KeyLog(Map.of(), decidedAtMillis, latest, outcomes, horizon, turn);
   }
 
+  /** Returns this log for data that may lack its latest step. */
+  public KeyLog withUnknownOutcomes() {
+    return new KeyLog(writes, decidedAtMillis, latest, List.of(), latestRequest(), turn);
+  }
+
+  private RecordVersion latestRequest() {
+    return outcomes.stream().map(each -> each.id.time()).reduce(horizon, RecordVersion::max);
+  }
+
   /** Returns the log after a step at {@code nowMillis}. */
   KeyLog withWrites(Map<RecordKey, StoredRecord> newWrites, long nowMillis) {
     RecordVersion highest = latest;
@@ -252,9 +261,7 @@ public record KeyLog(
     if (logged.map(last -> last.id.sequence() < id.sequence()).orElse(id.time().isAfter(horizon))) {
       return Optional.empty();
     }
-    RecordVersion latestRequest =
-        outcomes.stream().map(each -> each.id.time()).reduce(horizon, RecordVersion::max);
-    return Optional.of(new Answer.Decided(Answer.Decided.Outcome.UNKNOWN, latestRequest));
+    return Optional.of(new Answer.Decided(Answer.Decided.Outcome.UNKNOWN, latestRequest()));
   }
 
   /** Returns the proposal in which this log's writes are those of the request {@code id}. */
