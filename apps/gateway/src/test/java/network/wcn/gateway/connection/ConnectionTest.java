@@ -11,11 +11,11 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -42,7 +42,7 @@ class ConnectionTest {
       new Accounts.Open(
           new Store(
               records, network::now, new Store.Options(Duration.ofDays(1), false, false, false)));
-  private final List<Runnable> started = new ArrayList<>();
+  private final List<Runnable> started = new CopyOnWriteArrayList<>();
   private final EmbeddedChannel channel = new EmbeddedChannel();
 
   @AfterEach
@@ -171,10 +171,17 @@ class ConnectionTest {
     send("HSET h a v\r\nHSETNX h b v\r\nHEXISTS h c\r\n");
     send("HGET h a\r\nHTTL h FIELDS 1 b\r\nHLEN h\r\nHSET h d v\r\n");
     assertEquals(3, started.size());
-    while (!started.isEmpty()) {
-      run(started.size() - 1);
-    }
-    assertEquals(":1 :1 :0 $1 v *1 :-1 :2 :1 ", received().replace("\r\n", " "));
+    StringBuilder replies = new StringBuilder();
+    // An update can end on one of the client's threads, after its command has returned.
+    await()
+        .pollInSameThread()
+        .untilAsserted(() -> {
+          while (!started.isEmpty()) {
+            run(started.size() - 1);
+          }
+          replies.append(received().replace("\r\n", " "));
+          assertEquals(":1 :1 :0 $1 v *1 :-1 :2 :1 ", replies.toString());
+        });
   }
 
   @Test
