@@ -26,7 +26,6 @@ import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
-import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 
@@ -183,8 +182,7 @@ public final class Arbitraries {
     RecordVersion version = header().version();
     DeadFields dead = new DeadFields(u64(), coin() ? Map.of(u64(), u64()) : Map.of());
     List<StoredField> fields = list(4, () -> new StoredField(bytes(4), header()));
-    LogStatus status =
-        new LogStatus(version, oneOf(List.of(LogStatus.Holds.values())), u64(), version);
+    LogStatus status = new LogStatus(version, oneOf(List.of(LogStatus.Holds.values())), u64());
     KeyView view =
         new KeyView(
             optional(this::storedHeader),
@@ -198,8 +196,7 @@ public final class Arbitraries {
             status, optional(this::bytes), optional(() -> view), version, u64());
     return oneOf(
         List.of(
-            new ReplicaMetadata.OfPage(
-                u64(), u64(), optional(this::bytes), dead, fields, new MapSummary(u64(), version)),
+            new ReplicaMetadata.OfPage(u64(), u64(), optional(this::bytes), dead, fields, u64()),
             new ReplicaMetadata.OfKey(view, status, u64()),
             new ReplicaMetadata.Vote(version, coin(), optional(() -> promise)),
             new ReplicaMetadata.OfFields(

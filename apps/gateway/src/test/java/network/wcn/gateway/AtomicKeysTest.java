@@ -130,6 +130,25 @@ class AtomicKeysTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "SET k 1, EXPIREAT k %d",
+    "HSET k a 1, EXPIREAT k %d",
+    "SADD k a, EXPIREAT k %d",
+    "ZADD k 1 a, EXPIREAT k %d",
+    "HSET k a 1, HEXPIREAT k %d FIELDS 1 a",
+    "SET k 1, GETEX k EXAT %d",
+    "SET k 1, SET k 1",
+    "HSET k a 1, HSET k a 1"
+  })
+  void watchNoticesAWriteThatLeavesTheKeyAsItWas(String setUp, String pattern) {
+    String write = pattern.formatted(gateway.network.now().getEpochSecond() + 60);
+    for (String request : List.of(setUp, write, "WATCH k", write)) {
+      assertThat(client.call(request)).doesNotStartWith("-");
+    }
+    assertThat(send("MULTI", "EXISTS k", "EXEC")).endsWith("*[]");
+  }
+
+  @ParameterizedTest
   @CsvSource({"PING, *[:0]", "HSET h f1024 1, *[]", "HDEL h f500, *[]", "HSET h g 1, *[]"})
   void watchCoversAHashOfAnySize(String between, String reply) {
     var _ = send("HSET h " + fields(1_025));

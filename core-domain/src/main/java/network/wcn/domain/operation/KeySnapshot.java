@@ -29,9 +29,7 @@ public record KeySnapshot(
     List<MapEntry> leading,
     boolean isWholeMap,
     long stamp) {
-  /**
-   * How long a delete shows in a stamp. Older logs and tombstones may be gone from some replicas.
-   */
+  /** How long any delete shows in a stamp. Its tombstone may be old already when it arrives. */
   public static final Duration STAMP_MEMORY = Duration.ofMinutes(50);
 
   public KeySnapshot {

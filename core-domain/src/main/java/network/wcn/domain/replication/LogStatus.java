@@ -8,10 +8,8 @@ import network.wcn.domain.record.RecordVersion;
  * @param accepted the log's ballot; {@link RecordVersion#NONE} if there is no log
  * @param holds how many of the log's writes the replica has stored as records
  * @param decidedAtMillis the time up to which the log has recorded what has expired
- * @param latest the highest version that any step in the log has written
  */
-public record LogStatus(
-    RecordVersion accepted, Holds holds, long decidedAtMillis, RecordVersion latest) {
+public record LogStatus(RecordVersion accepted, Holds holds, long decidedAtMillis) {
   /** Which of a log's writes are stored. */
   public enum Holds {
     /** All of them. */

@@ -2,9 +2,11 @@ package network.wcn.domain.replication;
 
 import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.map.DeadFields;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
@@ -14,10 +16,24 @@ import network.wcn.domain.record.StoredRecord;
  * Sums up a map, or a part of it, so that any change shows.
  *
  * @param liveSum the sum of the live fields' {@linkplain #hashOf hashes}
- * @param highest the highest version, also of deleted and expired fields
+ * @param deadSum the sum of the hashes of the fields that were deleted or have expired lately
  */
-public record MapSummary(long liveSum, RecordVersion highest) {
-  public static final MapSummary EMPTY = new MapSummary(0, RecordVersion.NONE);
+public record MapSummary(long liveSum, long deadSum) {
+  public static final MapSummary EMPTY = new MapSummary(0, 0);
+
+  /** Returns the summary of the part that a replica has described. */
+  public static MapSummary of(ReplicaMetadata.OfPage part, long nowUnixMillis) {
+    long deadSum = 0;
+    for (Map.Entry<Long, Long> period : part.dead().sums().entrySet()) {
+      deadSum += isRecent(period.getKey(), nowUnixMillis) ? period.getValue() : 0;
+    }
+    return new MapSummary(part.liveSum(), deadSum);
+  }
+
+  /** No replica has removed a record of such a period, and nodes refuse all older writes. */
+  private static boolean isRecent(long period, long nowUnixMillis) {
+    return period >= DeadFields.firstPeriodAt(DeadFields.horizonUpTo(nowUnixMillis / 1_000));
+  }
 
   public static long hashOf(Bytes field, RecordVersion version) {
     return Hashing.xxh3_64()
@@ -40,30 +56,21 @@ public record MapSummary(long liveSum, RecordVersion highest) {
   }
 
   public MapSummary and(MapSummary other) {
-    return new MapSummary(liveSum + other.liveSum, highest.max(other.highest));
+    return new MapSummary(liveSum + other.liveSum, deadSum + other.deadSum);
   }
 
-  /**
-   * Returns the {@linkplain KeySnapshot#stamp stamp} of the key that has this map.
-   *
-   * @param logged the highest version that an atomic step has written, which may be below that of a
-   *     plain write
-   */
-  public long stampOf(KeyView view, RecordVersion logged, long nowUnixMillis) {
-    Optional<RecordHeader> single = view.named().getFirst().map(StoredRecord::header);
-    HashStream64 stamp = Hashing.xxh3_64().hashStream().putLong(liveSum);
-    single
-        .filter(header -> header.isLiveAtMillis(nowUnixMillis))
-        .ifPresent(header -> stamp.putLong(header.version().micros()));
-    Stream.of(highest, logged, versionOf(view.named().getFirst()), versionOf(view.header()))
-        .filter(version ->
-            version.micros() / 1_000 > nowUnixMillis - KeySnapshot.STAMP_MEMORY.toMillis())
-        .forEach(version -> stamp.putLong(version.micros()));
+  /** Returns the {@linkplain KeySnapshot#stamp stamp} of the key that has this map. */
+  public long stampOf(KeyView view, long nowUnixMillis) {
+    HashStream64 stamp = Hashing.xxh3_64().hashStream().putLong(liveSum).putLong(deadSum);
+    for (Optional<StoredRecord> record : List.of(view.named().getFirst(), view.header())) {
+      Optional<RecordHeader> header = record.map(StoredRecord::header);
+      boolean isLive = header.filter(found -> found.isLiveAtMillis(nowUnixMillis)).isPresent();
+      stamp.putBoolean(isLive);
+      header
+          .filter(found -> isLive || isRecent(DeadFields.periodOf(found), nowUnixMillis))
+          .ifPresent(found -> stamp.putLong(DeadFields.hashOf(Bytes.empty(), found)));
+    }
     return stamp.putLong(view.mapAt(nowUnixMillis).header().expiration().unixMillis()).getAsLong()
         | 1;
-  }
-
-  private static RecordVersion versionOf(Optional<StoredRecord> record) {
-    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
   }
 }

@@ -50,6 +50,7 @@ public sealed interface ReplicaMetadata {
    * @param hash covers the live fields and the map's header
    * @param until the last field that is covered; empty if the map ends
    * @param listedDead the dead fields, if they were asked for
+   * @param liveSum as in {@link MapSummary}
    */
   record OfPage(
       long liveCount,
@@ -57,7 +58,7 @@ public sealed interface ReplicaMetadata {
       Optional<Bytes> until,
       DeadFields dead,
       List<StoredField> listedDead,
-      MapSummary summary)
+      long liveSum)
       implements ReplicaMetadata {
     /** Returns whether the two replicas are identical in this part of the map. */
     public boolean agreesWith(OfPage other) {

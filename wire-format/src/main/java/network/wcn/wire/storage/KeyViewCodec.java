@@ -81,15 +81,11 @@ final class KeyViewCodec {
     out.u64(status.accepted().micros());
     out.variant(HOLDS.indexOf(status.holds()));
     out.u64(status.decidedAtMillis());
-    out.u64(status.latest().micros());
   }
 
   static LogStatus readStatus(PostcardReader in) {
     return new LogStatus(
-        RecordCodec.readVersion(in),
-        HOLDS.get(in.variant(HOLDS.size())),
-        in.u64(),
-        RecordCodec.readVersion(in));
+        RecordCodec.readVersion(in), HOLDS.get(in.variant(HOLDS.size())), in.u64());
   }
 
   static void writePromise(PostcardWriter out, ReplicaMetadata.Promise promise) {

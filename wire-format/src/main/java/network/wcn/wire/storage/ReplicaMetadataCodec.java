@@ -8,7 +8,6 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
-import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.postcard.PostcardReader;
@@ -51,15 +50,14 @@ final class ReplicaMetadataCodec {
               var until,
               var dead,
               var listedDead,
-              var summary) -> {
+              long liveSum) -> {
         out.variant(OF_PAGE);
         out.u64(liveCount);
         out.u64(hash);
         out.option(until, PostcardWriter::bytes);
         KeyViewCodec.writeDead(out, dead);
         out.list(listedDead, KeyViewCodec::writeField);
-        out.u64(summary.liveSum());
-        out.u64(summary.highest().micros());
+        out.u64(liveSum);
       }
       case ReplicaMetadata.OfKey(var view, var log, long clockUnixMillis) -> {
         out.variant(OF_KEY);
@@ -122,7 +120,7 @@ final class ReplicaMetadataCodec {
               in.option(PostcardReader::bytes),
               KeyViewCodec.readDead(in),
               in.list(KeyViewCodec.MIN_FIELD_SIZE_BYTES, KeyViewCodec::readField),
-              new MapSummary(in.u64(), RecordCodec.readVersion(in)));
+              in.u64());
       case OF_KEY ->
           new ReplicaMetadata.OfKey(
               KeyViewCodec.readView(in), KeyViewCodec.readStatus(in), in.u64());

@@ -22,7 +22,6 @@ import network.wcn.domain.record.StoredField;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
-import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -96,19 +95,19 @@ class ReplicaTrailersTest {
         new RequestTrailer.Page(
             Detail.DIGEST, /* isCount= */ true, /* listsDead= */ false, OptionalLong.of(42)));
     assertResponse(
-        "0c 02 03 010166 04010608 01 0166 01090705 00 0a 05",
+        "0c 02 03 010166 04010608 01 0166 01090705 00 0a",
         new ReplicaMetadata.OfPage(
             2,
             3,
             Optional.of(NAME),
             new DeadFields(4, Map.of(6L, 8L)),
             List.of(new StoredField(NAME, RENEWED)),
-            new MapSummary(10, FIVE)));
+            10));
   }
 
   @Test
   void aPromiseHasTheLogAViewAndAClock() {
-    var status = new LogStatus(FIVE, LogStatus.Holds.SOME, 3, new RecordVersion(4));
+    var status = new LogStatus(FIVE, LogStatus.Holds.SOME, 3);
     var view =
         new KeyView(
             Optional.empty(),
@@ -117,7 +116,7 @@ class ReplicaTrailersTest {
             KeyView.End.END_OF_MAP,
             DeadFields.NONE,
             6);
-    String statusHex = "05 01 03 04";
+    String statusHex = "05 01 03";
     String viewHex = "00 01 01 01090705 00 0176 00 01 0000 06";
     var promise =
         new ReplicaMetadata.Promise(

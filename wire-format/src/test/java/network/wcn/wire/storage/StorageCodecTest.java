@@ -23,7 +23,6 @@ import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
-import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
@@ -142,8 +141,7 @@ class StorageCodecTest {
       }
     }
     ReplicaMetadata metadata =
-        new ReplicaMetadata.OfPage(
-            count, -1L, Optional.of(field), DeadFields.NONE, fields, new MapSummary(-1L, newest));
+        new ReplicaMetadata.OfPage(count, -1L, Optional.of(field), DeadFields.NONE, fields, -1L);
     Answer page = new Answer.Page(new MapPage(entries, true));
     return StorageCodec.encodeResponse(new StorageResponse.Succeeded(page, Optional.of(metadata)))
         .size();

@@ -144,6 +144,17 @@ class RacingGatewaysTest {
         () -> assertEquals(Reply.of(1), run(other, "HSET h f 2; PEXPIREAT h " + (end - 1))));
   }
 
+  @Test
+  void watchNoticesAFieldThatComesAndGoesWithTimestampsBelowTheOthers() {
+    try (WcnClient ahead = SkewedClients.ahead(network, Duration.ofMillis(300))) {
+      ahead.namespace(key).hset("h", "f", "2", Duration.ofDays(1));
+    }
+    assertWatchNotices(() -> {
+      otherClient.namespace(key).hset("h", "new", "1", Duration.ofDays(1));
+      otherClient.namespace(key).hdel("h", "new");
+    });
+  }
+
   private void assertWatchNotices(Runnable writeOfTwo) {
     WatchedKey watched = new WatchedKey(one, Bytes.utf8("h"));
     WatchedKey.begin(List.of(watched), one);

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -189,10 +188,7 @@ public final class KeyReadCoordination extends ParentCoordination {
     } else if (time.needsDecision(view, decidedAt.getMin())) {
       readUnderBallot();
     } else {
-      answer(
-          view,
-          time,
-          Collections.max(agreeing, Comparator.comparing(reply -> reply.log().accepted())).log());
+      answer(view, time);
     }
   }
 
@@ -200,7 +196,7 @@ public final class KeyReadCoordination extends ParentCoordination {
    * A stamp need not be taken at one moment: if a later one equals it, none of its parts has
    * changed.
    */
-  private void answer(KeyView view, KeyTime time, LogStatus log) {
+  private void answer(KeyView view, KeyTime time) {
     if (!selection.hasStamp()) {
       calls.answer(time.snapshotOf(view, /* stamp= */ 0));
       return;
@@ -211,9 +207,7 @@ public final class KeyReadCoordination extends ParentCoordination {
     run(
         count,
         unused ->
-            calls.answer(
-                time.snapshotOf(
-                    view, count.summary().stampOf(view, log.latest(), time.nowMillis()))));
+            calls.answer(time.snapshotOf(view, count.summary().stampOf(view, time.nowMillis()))));
   }
 
   private void awaitClocks() {

@@ -97,8 +97,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
                     ? RecordVersion.NONE
                     : state.orElseThrow().header().payloadVersion(),
                 log.map(known -> known.heldBy(records::readHeader)).orElse(LogStatus.Holds.SOME),
-                log.orElse(KeyLog.EMPTY).decidedAtMillis(),
-                log.orElse(KeyLog.EMPTY).latest()),
+                log.orElse(KeyLog.EMPTY).decidedAtMillis()),
             encoded,
             new KeyViewReader(
                     prepare.selection(),

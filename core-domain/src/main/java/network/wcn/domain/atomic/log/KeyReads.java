@@ -73,8 +73,7 @@ public final class KeyReads {
             new LogStatus(
                 accepted,
                 isStable ? holds : LogStatus.Holds.SOME,
-                log.orElse(KeyLog.EMPTY).decidedAtMillis(),
-                log.orElse(KeyLog.EMPTY).latest());
+                log.orElse(KeyLog.EMPTY).decidedAtMillis());
         return ReplicaMessages.reply(
             new ReplicaMetadata.OfKey(view.get(), status, clockUnixMillis));
       }

@@ -56,8 +56,7 @@ public record KeyState(
 
   /** Returns this state with the {@linkplain KeySnapshot#stamp stamp} of the key. */
   public KeyState withStamp(MapSummary map) {
-    return new KeyState(
-        log, view, time, earliest, horizon, map.stampOf(view, log.latest(), nowMillis()));
+    return new KeyState(log, view, time, earliest, horizon, map.stampOf(view, nowMillis()));
   }
 
   /**

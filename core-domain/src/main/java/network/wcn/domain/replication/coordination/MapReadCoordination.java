@@ -172,13 +172,19 @@ public final class MapReadCoordination extends ParentCoordination {
   private void accept(PageCopy agreed) {
     if (isCount()) {
       result.addCount(agreed.liveCount());
-      agreed.digest().ifPresent(digest -> result.addSummary(digest.summary()));
+      agreed
+          .digest()
+          .ifPresent(digest -> result.addSummary(MapSummary.of(digest, summaryMillis())));
       continueAfter(agreed.until());
     } else {
       calls.answer(
           StorageResponse.of(
               new Answer.Page(new MapPage(agreed.entries(), agreed.until().isPresent()))));
     }
+  }
+
+  private long summaryMillis() {
+    return viewUnixMillis.orElse(context.nowUnixMillis());
   }
 
   private void onDifference() {
@@ -204,7 +210,7 @@ public final class MapReadCoordination extends ParentCoordination {
         response -> {
           if (response instanceof StorageResponse.Succeeded(Answer.Page(var merged), var unused)) {
             merged.entries().forEach(result::add);
-            result.addSummary(new MapSummary(0, page.highest()));
+            result.addSummary(new MapSummary(/* liveSum= */ 0, page.deadSum(summaryMillis())));
             continueAfter(page.until());
           } else {
             // A short page is still a valid answer.

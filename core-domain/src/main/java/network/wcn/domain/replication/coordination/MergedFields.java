@@ -33,7 +33,7 @@ final class MergedFields {
     count++;
     addSummary(
         new MapSummary(
-            MapSummary.hashOf(entry.field(), entry.record().version()), entry.record().version()));
+            MapSummary.hashOf(entry.field(), entry.record().version()), /* deadSum= */ 0));
     sizeBytes += (long) entry.field().size() + entry.record().value().size();
     isFull |=
         isPage && (count > maxCount || (count > 1 && sizeBytes > PageLimits.DEFAULT.maxBytes()));

@@ -23,8 +23,8 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.quorum.Quorum;
 import network.wcn.domain.record.FieldOrder;
-import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredField;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -82,12 +82,13 @@ final class PageMerge extends ParentCoordination {
     return until;
   }
 
-  /** Returns the highest version that a replica has met, also in a deleted field. */
-  RecordVersion highest() {
+  /** Returns a {@link MapSummary#deadSum} that changes with that of any replica. */
+  long deadSum(long unixMillis) {
     return copies.values().stream()
         .flatMap(copy -> copy.digest().stream())
-        .map(digest -> digest.summary().highest())
-        .reduce(RecordVersion.NONE, RecordVersion::max);
+        .mapToLong(digest -> MapSummary.of(digest, unixMillis).deadSum())
+        .distinct()
+        .sum();
   }
 
   private ReplicaRequest.ReadPage request() {

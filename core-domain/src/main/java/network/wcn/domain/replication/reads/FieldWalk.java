@@ -32,7 +32,6 @@ public final class FieldWalk implements RunVisitor {
   private final BiPredicate<FieldRun, Boolean> ofRun;
   private final Map<Long, Long> deadSums = new HashMap<>(0);
   private long lastExpiredMillis;
-  private RecordVersion highest = RecordVersion.NONE;
   private boolean isStopped;
 
   /**
@@ -72,7 +71,6 @@ public final class FieldWalk implements RunVisitor {
 
   @Override
   public boolean visit(Bytes field, RecordHeader stored, int size, Supplier<Bytes> payload) {
-    highest = highest.max(stored.version());
     if (map.shows(stored, unixMillis)) {
       isStopped = !ofLive.visit(field, stored, size, payload);
     } else if (map.header().hides(stored)) {
@@ -113,7 +111,6 @@ public final class FieldWalk implements RunVisitor {
     if (!(isHidden || isExpired || hasLive) || !ofRun.test(run, hasLive)) {
       return false;
     }
-    highest = highest.max(run.highest());
     run.tombstoneSums().forEach(this::addSum);
     if (isVisible) {
       (isExpired ? run.sumsOnceExpired() : run.expiredSums()).forEach(this::addSum);
@@ -140,11 +137,6 @@ public final class FieldWalk implements RunVisitor {
 
   public DeadFields dead() {
     return new DeadFields(firstPeriod, deadSums);
-  }
-
-  /** Returns the highest version that the walk has met. */
-  RecordVersion highest() {
-    return highest;
   }
 
   /** Returns the latest expiration that has hidden a field, or 0. */

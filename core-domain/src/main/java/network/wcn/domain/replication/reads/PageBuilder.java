@@ -127,6 +127,6 @@ final class PageBuilder {
         walk.isStopped() ? last : Optional.empty(),
         walk.dead(),
         listedDead,
-        new MapSummary(liveSum, walk.highest()));
+        liveSum);
   }
 }

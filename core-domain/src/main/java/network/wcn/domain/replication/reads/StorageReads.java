@@ -145,7 +145,8 @@ public record StorageReads(
                 limits,
                 unixMillis)
             .digest();
-    return Optional.of(counted.summary()).filter(unused -> counted.until().isEmpty());
+    return Optional.of(MapSummary.of(counted, unixMillis))
+        .filter(unused -> counted.until().isEmpty());
   }
 
   private static RequestTrailer.Page plain(boolean isCount) {
