@@ -30,13 +30,6 @@ public final class SettlingRead extends MajorityRead {
   /** A younger copy may be a write in flight, or one that its client is about to repeat. */
   private static final long MIN_AGE_TO_REPLACE_SECONDS = 60;
 
-  /**
-   * A compare-and-set can be repeated for longer, and its log would then report it as applied. The
-   * margin covers the differences between clocks.
-   */
-  private static final long MIN_AGE_WITH_LOG_SECONDS =
-      RequestLimits.MAX_COMPARE_AND_SET_AGE_SECONDS + 300;
-
   private static final int LOG_READ = -3;
 
   private final RecordKey log;
@@ -96,7 +89,7 @@ public final class SettlingRead extends MajorityRead {
     } else if (agreed.isPresent()
         && ownCopy().map(agreed.get()::merge).orElse(agreed.get()).equals(agreed.get())) {
       store(agreed.get(), Set.of(slot));
-    } else if (ownSeconds() + MIN_AGE_WITH_LOG_SECONDS < context.nowUnixSeconds()) {
+    } else if (ownSeconds() + RequestLimits.REPEATABLE_SECONDS < context.nowUnixSeconds()) {
       replaceOwnCopy();
     } else if (ownSeconds() + MIN_AGE_TO_REPLACE_SECONDS < context.nowUnixSeconds()) {
       calls.ask(slot, LOG_READ, new ReplicaRequest.Read(new Operation.Get(log), Optional.empty()));

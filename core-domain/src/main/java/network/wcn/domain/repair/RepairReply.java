@@ -85,7 +85,8 @@ public sealed interface RepairReply {
           provenance);
     }
 
-    public Status withLoss(Optional<Loss> own, Provenance ofRecords) {
+    /** Returns this status with where the records have come from, and what they may lack. */
+    public Status withOrigin(Optional<Loss> own, Provenance ofRecords) {
       return new Status(
           generation,
           gcHorizonSeconds,

@@ -261,7 +261,9 @@ class ShardCopyTest {
   }
 
   private static RepairReply statusWith(Provenance provenance) {
-    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(Optional.empty(), provenance);
+    return new DatabaseGc(GcState.lastUsedAt(0), 1)
+        .status()
+        .withOrigin(Optional.empty(), provenance);
   }
 
   private static long microsAgo(long hours) {

@@ -74,7 +74,7 @@ class TransferScheduleTest {
   }
 
   static RepairReply statusWith(Optional<Loss> loss) {
-    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withLoss(loss, Provenance.NONE);
+    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withOrigin(loss, Provenance.NONE);
   }
 
   private static ShardTransfer transfer(int shard, OptionalInt replaced, Integer... others) {

@@ -42,6 +42,11 @@ public record KeySpaceAddress(ClusterKey clusterKey, List<String> nodes, boolean
     return cipherOf(parentKey).seal(Bytes.empty(), Bytes.wrap(nonce), plain, Bytes.empty());
   }
 
+  /** Returns the address if it is that of a key space that does not {@link #followsParent}. */
+  public static Optional<KeySpaceAddress> ifIgnoringParent(Bytes sealed, ClusterKey parentKey) {
+    return open(sealed, parentKey).filter(address -> !address.followsParent);
+  }
+
   /** Returns the address, or empty if it is malformed or was sealed with another key. */
   public static Optional<KeySpaceAddress> open(Bytes sealed, ClusterKey parentKey) {
     try {

@@ -174,7 +174,7 @@ public final class RepairCodec {
           out.variant(HEALTH.indexOf(status.health()));
           out.bool(status.isCallerLeader());
           RepairTrailer.of(Optional.of(status.history()), status.releases(), status.missed())
-              .withLoss(status.loss(), status.provenance())
+              .withOrigin(status.loss(), status.provenance())
               .write(out);
         }
         case RepairReply.Hashes hashes -> {

@@ -53,7 +53,7 @@ record RepairTrailer(
         /* hasLossField= */ false);
   }
 
-  RepairTrailer withLoss(Optional<Loss> own, Provenance ofRecords) {
+  RepairTrailer withOrigin(Optional<Loss> own, Provenance ofRecords) {
     return new RepairTrailer(
         fetchedSeconds, releases, missed, settledSeconds, own, ofRecords, /* hasLossField= */ true);
   }

@@ -186,7 +186,7 @@ class RepairCodecTest {
     RepairReply.Status incomplete =
         new RepairReply.Status(3, 4, HISTORY, PROGRESS, DatabaseGc.Health.INCOMPLETE, false);
     RepairReply restored =
-        incomplete.withLoss(
+        incomplete.withOrigin(
             Optional.of(new Loss(Loss.Cause.RESTORED, 7)), new Provenance(8, 9, 10));
     String status = "fe000304" + HISTORY_HEX + "ac0202" + "0300";
     Bytes reply =
@@ -198,7 +198,7 @@ class RepairCodecTest {
     assertEquals(restored, RepairCodec.decodeReply(reply));
     assertEquals(incomplete, RepairCodec.decodeReply(RepairCodec.encodeReply(incomplete)));
     assertEquals(
-        incomplete.withLoss(Optional.of(new Loss(Loss.Cause.EMPTY, 0)), Provenance.NONE),
+        incomplete.withOrigin(Optional.of(new Loss(Loss.Cause.EMPTY, 0)), Provenance.NONE),
         RepairCodec.decodeReply(oldReply));
   }
 

@@ -130,9 +130,7 @@ public record KeySpaceEditor(
   }
 
   private static boolean ignoresParent(KeySpaceRegistry.Entry entry, ClusterKey parentKey) {
-    return KeySpaceAddress.open(entry.lastAddress(), parentKey)
-        .filter(address -> !address.followsParent())
-        .isPresent();
+    return KeySpaceAddress.ifIgnoringParent(entry.lastAddress(), parentKey).isPresent();
   }
 
   /**

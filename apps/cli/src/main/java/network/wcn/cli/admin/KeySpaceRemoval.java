@@ -44,8 +44,8 @@ public record KeySpaceRemoval(KeySpaceEditor parent) {
       String name, List<KeySpaceRegistry.Entry> entries, ClusterKey parentKey) {
     List<String> nodes =
         entries.stream()
-            .flatMap(entry -> KeySpaceAddress.open(entry.lastAddress(), parentKey).stream())
-            .filter(address -> !address.followsParent())
+            .flatMap(
+                entry -> KeySpaceAddress.ifIgnoringParent(entry.lastAddress(), parentKey).stream())
             .flatMap(address -> address.nodes().stream())
             .distinct()
             .toList();

@@ -25,6 +25,7 @@ import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.admission.FutureVersions;
+import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
  * The value that a key's replicas agree on through Paxos: the writes of the latest atomic step, and
@@ -55,11 +56,6 @@ public record KeyLog(
   public static final long LIFETIME_SECONDS = Retention.PAYLOAD_GRACE_SECONDS;
 
   static final int MAX_OUTCOMES = 256;
-
-  /**
-   * How long an outcome is kept. This exceeds the possible clock difference between two requests.
-   */
-  private static final long OUTCOME_RETENTION_SECONDS = 900;
 
   /** The byte after the namespace in the keys of an acceptor's two records. */
   private static final byte LOG_KIND = 2;
@@ -290,7 +286,7 @@ public record KeyLog(
     List<Outcome> kept = new ArrayList<>(outcomes);
     kept.removeIf(each -> each.id.client() == outcome.id.client());
     kept.sort(Comparator.comparing(each -> each.id.time()));
-    long oldestSeconds = outcome.id.time().unixSeconds() - OUTCOME_RETENTION_SECONDS;
+    long oldestSeconds = outcome.id.time().unixSeconds() - RequestLimits.REPEATABLE_SECONDS;
     RecordVersion newHorizon = horizon;
     while (kept.size() >= MAX_OUTCOMES
         || (!kept.isEmpty() && kept.getFirst().id.time().unixSeconds() < oldestSeconds)) {

@@ -41,6 +41,9 @@ public record RequestLimits(
    */
   public static final long MAX_COMPARE_AND_SET_AGE_SECONDS = 600;
 
+  /** How long a conditional write can be repeated, with a margin for differences between clocks. */
+  public static final long REPEATABLE_SECONDS = MAX_COMPARE_AND_SET_AGE_SECONDS + 300;
+
   /** How far the clock of a client may be ahead of a node's. */
   private static final long CLIENT_LEEWAY_SECONDS = 120;
 

@@ -216,7 +216,7 @@ public final class SimulatedDatabase {
     }
     RepairReply reply = gc.statusReply();
     return reply instanceof RepairReply.Status status
-        ? status.withLoss(replica.loss(), replica.provenance())
+        ? status.withOrigin(replica.loss(), replica.provenance())
         : reply;
   }
 

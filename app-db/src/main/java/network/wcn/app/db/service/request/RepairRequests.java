@@ -165,7 +165,7 @@ public final class RepairRequests implements RpcService, AutoCloseable {
             reply instanceof RepairReply.Status status
                 ? status
                     .withReleases(finalized.releases())
-                    .withLoss(replica.loss(), replica.provenance())
+                    .withOrigin(replica.loss(), replica.provenance())
                 : reply));
   }
 

@@ -80,10 +80,7 @@ public final class KeySpaceGauges {
     exportCount(
         "wcn_node_key_space_unenforced_namespaces",
         next,
-        entry ->
-            KeySpaceAddress.open(entry.lastAddress(), clusterKey)
-                .filter(address -> !address.followsParent())
-                .isPresent());
+        entry -> KeySpaceAddress.ifIgnoringParent(entry.lastAddress(), clusterKey).isPresent());
     export(next, Map.of());
     startProbe();
   }

@@ -479,7 +479,7 @@ class ShardCopierTest {
             outcome.answered(RepairCodec.encodeReply(STATUS));
           }
         };
-    RepairReply afterLoss = STATUS.withLoss(Optional.empty(), new Provenance(7, 0, 0));
+    RepairReply afterLoss = STATUS.withOrigin(Optional.empty(), new Provenance(7, 0, 0));
     ShardCopier copier =
         copier(database, new FakeTransport(node -> answering(node, afterLoss, sendingNothing())));
     ShardTransfer join = new ShardTransfer(SHARDS.ranges(), OptionalInt.of(0), List.of(1, 2, 3, 4));
