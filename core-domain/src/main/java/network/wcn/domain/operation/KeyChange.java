@@ -92,17 +92,6 @@ public record KeyChange(
     return expirations.isEmpty() ? Optional.empty() : Optional.of(Collections.max(expirations));
   }
 
-  /** Returns whether the map or a record gets a TTL that somebody has asked for. */
-  public boolean setsTtl() {
-    for (Optional<Edit> edit : named) {
-      if ((edit.orElse(null) instanceof Put put && put.expiration.isExplicit())
-          || (edit.orElse(null) instanceof Expire change && change.expiration.isExplicit())) {
-        return true;
-      }
-    }
-    return header.filter(edit -> edit.expiration.isExplicit()).isPresent();
-  }
-
   /** Returns the latest default TTL that the map or one of its fields gets. */
   public Optional<Expiration> defaultTtl() {
     Optional<Expiration> latest = header.map(HeaderEdit::expiration).filter(Expiration::isDefault);

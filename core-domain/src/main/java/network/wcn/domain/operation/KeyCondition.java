@@ -15,9 +15,7 @@ import network.wcn.domain.record.MapKey;
  *     content
  * @param unixMillis the time that the update has assumed. The condition must hold both at that time
  *     and when the update is decided, so an update never overlooks that a record has expired
- * @param isTimeEstimated whether the update counts a TTL from that time, and has not read it from
- *     the replicas. The estimate is behind after a pause of the client's machine, and the TTL would
- *     then end early
+ * @param isTimeEstimated whether the client has not read that time from the replicas
  * @param after an update that must have been applied. Only the single replica of a network can
  *     confirm that
  */
@@ -28,6 +26,12 @@ public record KeyCondition(
     long unixMillis,
     boolean isTimeEstimated,
     Optional<Earlier> after) {
+  /** How much later than an estimated time an update may be decided. */
+  public static final long MAX_ESTIMATE_AGE_MILLIS = 100;
+
+  /** How much earlier, because a call may be quicker than the one behind the estimate. */
+  private static final long MAX_ESTIMATE_LEAD_MILLIS = 20;
+
   /** An update of another key. */
   public record Earlier(MapKey key, UpdateId id) {}
 
@@ -62,6 +66,16 @@ public record KeyCondition(
   public boolean holdsFor(KeySnapshot digests) {
     UnaryOperator<Bytes> compared = digest -> selection.hasValues() ? digest : Bytes.empty();
     return InheritedTtls.markedIn(digests).fingerprint(compared, includesVersions) == fingerprint;
+  }
+
+  /**
+   * Returns whether an estimated time fits the bounds of the replicas' time. The update may have
+   * counted a TTL from it, or stored it.
+   */
+  public boolean isEstimateWithin(long passedMillis, long reachedMillis) {
+    return !isTimeEstimated
+        || (unixMillis >= passedMillis - MAX_ESTIMATE_AGE_MILLIS
+            && unixMillis <= reachedMillis + MAX_ESTIMATE_LEAD_MILLIS);
   }
 
   public KeyCondition withAfter(Optional<Earlier> earlier) {

@@ -442,6 +442,8 @@ final class Connection extends SimpleChannelInboundHandler<Request> {
       if (!memory.isClosed()) {
         reply = encoded;
         hasSeenOutage |= isUnanswered;
+        // The rest of a long pipeline is still in the socket, and would look like new commands.
+        isEnding |= isUnanswered && isSerial() && !waiting.isEmpty();
         if (ChannelCommands.changesSubscriptions(command)
             && Bytes.wrap(encoded).startsWith(ERROR_MARK)) {
           // The session has changed already, so it no longer matches what the client believes.

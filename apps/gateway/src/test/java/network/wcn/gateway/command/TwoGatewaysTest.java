@@ -127,18 +127,41 @@ class TwoGatewaysTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"SET lock a NX PX 5000", "SET lock a PX 5000"})
-  void aTtlDoesNotCountFromBeforeAPauseOfTheGateway(String request) {
+  @CsvSource({
+    "SET lock a NX PX 5000, 6000",
+    "SET lock a PX 5000, 6000",
+    "SET lock a NX PX 5000, 150"
+  })
+  void aTtlDoesNotCountFromBeforeAPauseOfTheGateway(String request, int pauseMillis) {
     try (WcnClient paused = SkewedClients.paused(network)) {
       Store store = storeOf(paused);
       var _ = run(store, "EXISTS lock");
-      network.advance(Duration.ofSeconds(6));
+      network.advance(Duration.ofMillis(pauseMillis));
 
       assertEquals(Reply.OK, run(store, request));
     }
 
     network.advance(Duration.ofMillis(4_900));
     assertEquals(Reply.Nil.INSTANCE, run(other, "SET lock b NX"));
+  }
+
+  @Test
+  void anUpdateDoesNotStoreATimeFromBeforeAPauseOfItsClient() {
+    try (WcnClient paused = SkewedClients.paused(network)) {
+      Records records = paused.privateNamespace(key);
+      boolean _ = records.key("other").read(draft -> draft.single().exists());
+      network.advance(Duration.ofSeconds(6));
+
+      long stored =
+          records
+              .key("lease")
+              .update(draft -> {
+                draft.single().set(Bytes.utf8("" + draft.nowUnixMillis()), Expiration.NEVER);
+                return draft.nowUnixMillis();
+              });
+
+      assertEquals(network.now().toEpochMilli(), stored);
+    }
   }
 
   @Test

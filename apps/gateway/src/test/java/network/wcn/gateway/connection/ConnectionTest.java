@@ -262,6 +262,18 @@ class ConnectionTest {
   }
 
   @Test
+  void aPipelineThatWasReadOnlyInPartDoesNotResumeAfterAnOutage() {
+    serve(open, 1);
+    send("MSET data 1\r\n" + "MSET filler 1\r\n".repeat(200));
+    network.failNext(OperationException.Kind.NETWORK);
+    channel.runPendingTasks();
+    runAll();
+
+    assertThat(received()).matches("(-(TRYAGAIN|UNKNOWN) .*\r\n){201}");
+    assertFalse(channel.isOpen());
+  }
+
+  @Test
   void writesOfAClientThatHasLeftDuringAnOutageAreNotMadeAfterIt() {
     serve(open, 1);
     send("SET a 1\r\nSET b 1\r\nSET c 1\r\n");

@@ -295,7 +295,7 @@ public final class KeyDraft {
     Optional<KeyChange.HeaderEdit> header = map.headerEdit();
     KeyChange change = new KeyChange(edits, header, replacesKey());
     return new Result(
-        reads.isGuess() && change.setsTtl() ? condition.withEstimatedTime() : condition,
+        reads.isGuess() ? condition.withEstimatedTime() : condition,
         change,
         reads.after(
             single().current(),

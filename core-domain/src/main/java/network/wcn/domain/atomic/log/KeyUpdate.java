@@ -220,8 +220,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
   private boolean isAssumedTimeNear(KeyTime time) {
     KeyCondition condition = request.condition();
     return condition.unixMillis() <= time.reachedMillis() + ReplicaClocks.SKEW_MILLIS
-        && !(condition.isTimeEstimated()
-            && condition.unixMillis() < time.nowMillis() - ReplicaClocks.SKEW_MILLIS);
+        && condition.isEstimateWithin(time.nowMillis(), time.reachedMillis());
   }
 
   /**

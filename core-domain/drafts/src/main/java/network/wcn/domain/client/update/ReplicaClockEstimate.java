@@ -2,6 +2,7 @@ package network.wcn.domain.client.update;
 
 import java.util.Optional;
 import java.util.OptionalLong;
+import network.wcn.domain.operation.KeyCondition;
 
 /** Estimates the replicas' time from the time in the latest snapshot of a key. Thread-safe. */
 final class ReplicaClockEstimate {
@@ -20,14 +21,17 @@ final class ReplicaClockEstimate {
 
   /**
    * Takes a sample. The replicas read their clocks between sending and receiving, so the offset is
-   * the distance from that interval, or 0 within it.
+   * the distance from that interval, or 0 within it. If the read took long to reach them, the
+   * offset includes most of that, so that an estimate is still fresh when its update arrives.
    */
   void onSnapshot(long replicaUnixMillis, ClientTime sent, ClientTime received) {
     if (!isSoonAfter(sent, received, MAX_ROUND_TRIP_MILLIS)) {
       return;
     }
-    long nearestUnixMillis =
-        Math.clamp(replicaUnixMillis, sent.unixMillis(), received.unixMillis());
+    long lastUnixMillis =
+        Math.min(
+            received.unixMillis(), sent.unixMillis() + KeyCondition.MAX_ESTIMATE_AGE_MILLIS / 2);
+    long nearestUnixMillis = Math.clamp(replicaUnixMillis, sent.unixMillis(), lastUnixMillis);
     latest = Optional.of(new Sample(replicaUnixMillis - nearestUnixMillis, received));
   }
 

@@ -3,6 +3,7 @@ package network.wcn.domain.client.update;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -13,11 +14,20 @@ class ReplicaClockEstimateTest {
   private final ReplicaClockEstimate estimate = new ReplicaClockEstimate();
 
   @ParameterizedTest
-  @CsvSource({"950, 1000", "1300, 1300", "600, 700"})
+  @CsvSource({"950, 1000", "600, 700"})
   void theRoundTripIsNotMistakenForAnOffset(long replicaMillis, long expectedMillis) {
     estimate.onSnapshot(replicaMillis, SENT, RECEIVED);
 
     assertEquals(OptionalLong.of(expectedMillis), estimate.unixMillisAt(RECEIVED));
+  }
+
+  @Test
+  void aClockThatSeemsRightOnlyBecauseOfALateReplyIsCorrected() {
+    ClientTime received = new ClientTime(1_300, 300_000_000);
+
+    estimate.onSnapshot(1_300, SENT, received);
+
+    assertEquals(OptionalLong.of(1_650), estimate.unixMillisAt(received));
   }
 
   @ParameterizedTest
