@@ -68,6 +68,8 @@ final class RaftSubscription implements ClusterContract.Subscription {
           log.atWarn()
               .addKeyValue("reason", e.getMessage())
               .log("Not receiving updates of the cluster view");
+          // The listener may have other ways to learn the view.
+          deliver(listener::onMissedEvents);
         }
         hasFailed = true;
       }

@@ -130,9 +130,11 @@ final class KeySpaceCommand extends CommandGroup {
     change(
         contract,
         "This ends the parent's access to " + namespace + ".",
-        session ->
-            ParentRegistration.releasing(
-                session.view(), contract.output().checked(() -> Namespace.parse(namespace))));
+        session -> {
+          Namespace released = contract.output().checked(() -> Namespace.parse(namespace));
+          ParentRegistration.requireStored(session.view(), released);
+          return ParentRegistration.releasing(session.view(), released);
+        });
   }
 
   private static void change(

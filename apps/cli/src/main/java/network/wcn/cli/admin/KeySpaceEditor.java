@@ -141,7 +141,7 @@ public record KeySpaceEditor(
    */
   public void awaitRevocation(ClusterKey parentKey) {
     ContractView current = view();
-    int _ = awaitNodesOrWarn(current, parentKey);
+    int silentCount = awaitNodes(current, parentKey);
     List<KeySpaceRegistry.Entry> entries = KeySpaceSettings.in(current.settings()).entries();
     for (KeySpaceRegistry.Entry entry : entries) {
       if (entry.isRestoredWithoutAddress()) {
@@ -157,6 +157,12 @@ public record KeySpaceEditor(
     }
     if (!entries.isEmpty()) {
       waitUntil("the key spaces refuse the client too", KeySpaceRegistry.timeToEndLeases());
+    }
+    // Only the node that a client calls checks it, so a minority is enough to serve it.
+    if (silentCount > 0) {
+      throw new CommandException(
+          "%d of the nodes did not reply, and serve the client until they learn of it. A stopped node does so at its start. Repeat this command once they answer"
+              .formatted(silentCount));
     }
   }
 

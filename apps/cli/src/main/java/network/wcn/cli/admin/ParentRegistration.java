@@ -62,6 +62,13 @@ public final class ParentRegistration {
     };
   }
 
+  /** Fails unless the network stores {@code namespace} for a parent. */
+  public static void requireStored(ContractView view, Namespace namespace) {
+    if (KeySpaceSettings.parentsIn(view.settings()).find(namespace).isEmpty()) {
+      throw new CommandException(namespace + " is not stored for a parent; see key-space list");
+    }
+  }
+
   /** Returns the call that makes {@code namespace} an ordinary one, unless it is. */
   public static Optional<ContractCall> releasing(ContractView view, Namespace namespace) {
     return callFor(

@@ -23,6 +23,7 @@ import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.membership.NodeEndpoint;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
@@ -150,6 +151,32 @@ class KeySpaceCommandTest {
 
     assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
         .hasMessageContaining("can still use the key space eu");
+  }
+
+  @Test
+  void aRevocationFailsWhileOneNodeIsSilent() {
+    NodeEndpoint silent;
+    try (ProbedNode stopped = new ProbedNode(network::view)) {
+      silent = stopped.endpoint();
+    }
+    try (ProbedNode current = new ProbedNode(network::view)) {
+      for (int number = 1; number <= 5; number++) {
+        NodeEndpoint second = number == 5 ? silent : current.endpoint();
+        network.update(network.readable(number).withNodes(List.of(current.endpoint(), second)));
+      }
+
+      assertThatThrownBy(() -> editor(_ -> {}).awaitRevocation(ContractFixture.KEY))
+          .hasMessageContaining("1 of the nodes did not reply");
+    }
+  }
+
+  @Test
+  void releasingANamespaceOfNoParentFails() {
+    assertThat(
+            network.as(
+                OWNER, "admin", "key-space", "release", Namespace.SHARED.toString(), "--yes"))
+        .isEqualTo(ExitStatus.FAILED);
+    assertThat(network.err()).contains("is not stored for a parent");
   }
 
   @Test

@@ -70,6 +70,10 @@ final class KeySpaceCommand extends CommandGroup {
               + directory.planFile()
               + "; set --network to the owner's directory of the key space");
     }
+    if (directory.isRehearsal() != options.directory().isRehearsal()) {
+      throw new CommandException(
+          "only one of the two networks is a rehearsal, which would take the place of the real one. Rehearse both, or restore without --rehearsal");
+    }
     try (RunningNetwork parent = options.connect();
         RunningNetwork keySpace =
             RunningNetwork.connect(directory, directory.read(), options::warn)) {
@@ -128,6 +132,7 @@ final class KeySpaceCommand extends CommandGroup {
           String namespace) {
     Namespace released = options.checked(() -> Namespace.parse(namespace));
     try (RunningNetwork keySpace = options.connect()) {
+      ParentRegistration.requireStored(keySpace.view(), released);
       change(keySpace, view -> ParentRegistration.releasing(view, released));
       KeySpaceList.print(keySpace.view().settings(), options);
     }

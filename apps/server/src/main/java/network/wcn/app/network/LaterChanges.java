@@ -14,6 +14,7 @@ import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.app.base.command.CommandException;
 import network.wcn.app.base.input.InputException;
 import network.wcn.app.network.folder.NetworkDirectory;
+import network.wcn.app.network.folder.NewDirectory;
 import network.wcn.app.network.plan.Client;
 import network.wcn.app.network.plan.Machine.Account;
 import network.wcn.app.network.plan.NetworkPlan;
@@ -53,12 +54,27 @@ record LaterChanges(
 
   private static final String SUPERSEDED = "superseded";
 
-  static LaterChanges find(Path keyFile, ViewBackup backup, NetworkPlan sealed) {
-    boolean isSuperseded = Files.exists(keyFile.resolveSibling(SUPERSEDED));
+  /**
+   * Returns the directory of the network that has replaced this key's. An interrupted restore to
+   * {@code target} has replaced nothing.
+   */
+  static Optional<Path> successorOf(Path keyFile, Path target) throws IOException {
+    Path file = keyFile.resolveSibling(SUPERSEDED);
+    return Files.exists(file)
+        ? Optional.of(Path.of(Files.readString(file)))
+            .filter(later -> !(later.equals(absolute(target)) && NewDirectory.isUnfinished(later)))
+        : Optional.empty();
+  }
+
+  private static Path absolute(Path directory) {
+    return directory.toAbsolutePath().normalize();
+  }
+
+  static LaterChanges find(
+      Path keyFile, ViewBackup backup, NetworkPlan sealed, boolean isSuperseded) {
     Optional<ViewBackup> saved =
         read(keyFile.resolveSibling(NetworkDirectory.VIEW))
-            .filter(view -> isRelated(view, backup, sealed.clusterKey()))
-            .filter(view -> !isSuperseded || view.network().equals(backup.network()));
+            .filter(view -> !isSuperseded && isRelated(view, backup, sealed.clusterKey()));
     return new LaterChanges(
         backup.view(),
         sealed,
@@ -70,18 +86,18 @@ record LaterChanges(
   }
 
   /**
-   * Notes in the owner's directory that a restored network has taken over. The directory then knows
-   * nothing about the backups of that network.
+   * Notes in the owner's directory that a restored network has taken over. The directory then no
+   * longer knows who has access.
    */
-  void supersede(Path keyFile, Consumer<String> warnings) {
+  void supersede(Path keyFile, Path successor, Consumer<String> warnings) {
     Path file = keyFile.resolveSibling(SUPERSEDED);
     try {
       if (latest.isPresent()) {
-        SecretFolder.write(file, Bytes.empty());
+        SecretFolder.write(file, Bytes.utf8(absolute(successor).toString()));
       }
     } catch (IOException e) {
       warnings.accept(
-          "%s cannot be written, so use this directory for no later backup: %s"
+          "%s cannot be written, so use this directory for no other restore: %s"
               .formatted(file, InputException.describe(e)));
     }
   }

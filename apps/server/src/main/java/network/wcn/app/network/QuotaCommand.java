@@ -54,6 +54,7 @@ final class QuotaCommand implements Runnable {
     try (RunningNetwork network = options.connect()) {
       if (maxBytes.isPresent() || maxRate.isPresent()) {
         network.submitUntilDone(observed -> change(observed, maxBytes, maxRate));
+        network.saveViewOrWarn();
       }
       show(network.observe());
     }

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import network.wcn.app.backup.AccountCipher;
 import network.wcn.app.backup.BackupName;
@@ -172,6 +173,11 @@ final class RestoreCommand implements Callable<Integer> {
   private void restore(BackupStore store, String name, Account owner, NetworkPlan freshPlan)
       throws IOException {
     WorkProgress progress = new WorkProgress();
+    Optional<Path> successor = LaterChanges.successorOf(keyFile, options.directory().path());
+    successor.ifPresent(later ->
+        options.warn(
+            "an earlier restore has replaced this network, so its key counts as a copy. If you still have %s, use the key in there"
+                .formatted(later)));
     try (InputStream file = store.open(name).reporting(progress, "Writing the machines' records");
         NewDirectory newDirectory = NewDirectory.begin(options.directory(), freshPlan)) {
       BackupReader backup = new BackupReader(file);
@@ -183,7 +189,8 @@ final class RestoreCommand implements Callable<Integer> {
                       ("it needs the key of %s, but %s is the key of %s. After a key rotation, the"
                               + " previous key is kept as owner/%1$s.key")
                           .formatted(view.owner(), keyFile, owner.id())));
-      LaterChanges changes = LaterChanges.find(keyFile, backup.header().view(), sealed);
+      LaterChanges changes =
+          LaterChanges.find(keyFile, backup.header().view(), sealed, successor.isPresent());
       ObservedNetwork lost = changes.applied(keySpaces, granted, options::warn);
       boolean isRehearsal = rehearses || (isOnLoopback(freshPlan) && !isOnLoopback(sealed));
       if (isRehearsal) {
@@ -216,8 +223,10 @@ final class RestoreCommand implements Callable<Integer> {
         options.warn(
             "the backup contains no records. If the network had lost its data by then, restore an older one");
       }
-      if (!isRehearsal) {
-        changes.supersede(keyFile, options::warn);
+      if (isRehearsal) {
+        options.directory().markAsRehearsal();
+      } else {
+        changes.supersede(keyFile, options.directory().path(), options::warn);
       }
       options.create(
           newDirectory,

@@ -131,6 +131,37 @@ class RestoreCommandTest {
   }
 
   @Test
+  void aSecondRestoreOfTheSameBackupIsSentToTheDirectoryOfTheFirst() throws IOException {
+    backUp(restored("lost", "--host 127.0.0.1 --base-port 31900"));
+    NetworkPlan _ = restoredFrom("lost", "again", "--base-port 31900");
+
+    assertThat(restoreFrom("lost", "third", "--rehearsal").err())
+        .contains(root.resolve("again").toString(), "--key-space none");
+  }
+
+  @Test
+  void aRestoreThatWasInterruptedAtItsEndIsRepeatedAsTyped() throws IOException {
+    backUp(restored("lost", "--host 127.0.0.1 --base-port 31900"));
+    NetworkPlan first = restoredFrom("lost", "again", "--base-port 31900");
+    FileTree.remove(root.resolve("again"));
+    Files.writeString(Files.createDirectory(root.resolve("again")).resolve(".unfinished"), "");
+
+    assertEquals(first.clients(), restoredFrom("lost", "again", "--base-port 31900").clients());
+  }
+
+  @Test
+  void aRehearsalIsNotPairedWithARealNetwork() {
+    NetworkPlan _ = restored("copy", "--host 127.0.0.1");
+    String _ = wcn("network init --host 127.0.0.2 --out %s/real", root).done();
+
+    for (String pair :
+        List.of("--dir %1$s/copy --network %1$s/real", "--dir %1$s/real --network %1$s/copy")) {
+      assertThat(wcn("network key-space add eu --client client " + pair, root).err())
+          .contains("is a rehearsal");
+    }
+  }
+
+  @Test
   void clientsThatWereGrantedAgainAfterTheBackupKeepTheirFiles() throws IOException {
     Client shop = Client.of(SecretKey.random());
     Client blog = Client.of(SecretKey.random()).withAccess(false);

@@ -78,7 +78,7 @@ class TwoAdministratorsIT {
       String _ = machines.network("revoke blog").done();
       String _ = other("add 127.0.0.4 --no-wait").done();
       assertThat(machines.network("status").out()).contains("127.0.0.4", "clients: client, shop\n");
-      String _ = machines.network("revoke shop").done();
+      assertThat(machines.network("revoke shop").err()).contains("1 of the nodes did not reply");
       assertEquals(List.of("client"), findings().clientNames());
       assertThat(machines.network("remove 127.0.0.4").done())
           .contains("delete " + first.resolve("127.0.0.4") + " here");

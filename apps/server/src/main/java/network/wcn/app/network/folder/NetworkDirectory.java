@@ -35,6 +35,7 @@ import network.wcn.port.storage.engine.FileTree;
  * owner/network.json   the plan, with all keys
  * owner/owner.key      the owner's key, from which everything else can be recreated
  * owner/view           an export of the view after the last change
+ * owner/rehearsal      present if the network is the rehearsal of a restore
  * HOST/                each machine's folder, unless this directory itself is that folder
  * client.json          the first client
  * clients/NAME.json    the other clients
@@ -52,6 +53,7 @@ public record NetworkDirectory(Path path) {
   public static final String FIRST_CLIENT = "client";
 
   private static final String OWNER = "owner";
+  private static final String REHEARSAL = "rehearsal";
   private static final String CLIENTS = "clients";
   private static final String COMPOSE = "compose.yaml";
   static final String KUBERNETES = "kubernetes.yaml";
@@ -92,6 +94,14 @@ public record NetworkDirectory(Path path) {
 
   public void saveView(ViewBackup view) throws IOException {
     SecretFolder.write(path.resolve(OWNER, VIEW), view.encode());
+  }
+
+  public void markAsRehearsal() throws IOException {
+    write(path.resolve(OWNER, REHEARSAL), "");
+  }
+
+  public boolean isRehearsal() {
+    return Files.exists(path.resolve(OWNER, REHEARSAL));
   }
 
   Path authorityFile(Service service) {
