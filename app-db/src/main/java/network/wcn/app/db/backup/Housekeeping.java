@@ -91,10 +91,9 @@ public final class Housekeeping implements AutoCloseable {
   }
 
   void backUpIfDue() {
-    // A database that has started empty must not make the latest of its backups an empty one.
+    // The backup of a database that is still being filled would look whole.
     backups
-        .filter(Backups::isDue)
-        .filter(known -> !isEmptyStart() || known.backupDirectory().catalog().rows().isEmpty())
+        .filter(known -> known.isDue() && !isEmptyStart())
         .ifPresent(known -> runUnlessBusy(() -> known.backUp(store)));
   }
 

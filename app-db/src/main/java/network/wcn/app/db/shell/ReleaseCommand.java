@@ -57,6 +57,12 @@ final class ReleaseCommand implements Runnable {
       Optional<RestorableStore> open = database.open();
       if (open.isPresent()) {
         try (RestorableStore store = open.get()) {
+          if (new IdentityFile(database.directory()).read()
+                  instanceof IdentityFile.Content.Intact(_, boolean isCopy)
+              && isCopy) {
+            // As its server would at the start. The release then counts as an accepted loss.
+            store.missing().markIncomplete();
+          }
           boolean wasIncomplete = !store.missing().replica().hasNoMissingShards();
           store.missing().release();
           store.lastUse().confirmClock();
@@ -81,9 +87,7 @@ final class ReleaseCommand implements Runnable {
       DirectoryIdentity identity = intact.identity().with(ViewMark.NONE);
       try {
         file.write(
-            wasIncomplete || intact.isCopy()
-                ? identity.forcedOnline(WallClock.system().unixSeconds())
-                : identity);
+            wasIncomplete ? identity.forcedOnline(WallClock.system().unixSeconds()) : identity);
       } catch (IOException e) {
         throw StoreDirectory.failed("adopting " + directory, e);
       }

@@ -40,6 +40,10 @@ class ScheduleIT extends BackupFixture {
 
   private Housekeeping housekeeping(TestDatabase shop, Backups backups) {
     shop.store.missing().release();
+    return housekeepingAsItIs(shop, backups);
+  }
+
+  private Housekeeping housekeepingAsItIs(TestDatabase shop, Backups backups) {
     return new Housekeeping(
         shop.store,
         Optional.of(backups),
@@ -194,6 +198,21 @@ class ScheduleIT extends BackupFixture {
       BackupException refusal =
           assertThrows(BackupException.class, () -> backups.backUp(shop.store));
       assertTrue(String.valueOf(refusal.getMessage()).contains("has lost data"));
+    }
+  }
+
+  @Test
+  void aNewDatabaseMakesItsFirstBackupOnceItIsFilled() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      Housekeeping chores = housekeepingAsItIs(shop, backups);
+      chores.backUpIfDue();
+      assertEquals(List.of(), statuses(backups));
+
+      shop.store.missing().markComplete();
+      chores.backUpIfDue();
+
+      assertEquals(List.of(DatabaseBackupStatus.COMPLETED), statuses(backups));
     }
   }
 

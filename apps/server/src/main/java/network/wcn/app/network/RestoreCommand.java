@@ -239,7 +239,7 @@ final class RestoreCommand implements Callable<Integer> {
                       + " machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),
-              "Once all machines are ready, delete the files named \"records\" here, and restart"
+              "Once wcn network status finds all machines ready, it deletes the records here. Then restart"
                   + " the clients with the configuration files from this directory."),
           new JsonObject()
               .put("records", records)

@@ -486,6 +486,7 @@ class RestoreCommandTest {
     assertTrue(directory.endBootstrap());
 
     assertThat(folder.resolve("awaits-records")).doesNotExist();
+    assertThat(folder.resolve("records")).doesNotExist();
     assertThat(folder.resolve("voter.env"))
         .content()
         .contains("RAFT_VOTERS")

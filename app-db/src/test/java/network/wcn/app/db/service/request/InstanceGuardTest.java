@@ -1,5 +1,6 @@
 package network.wcn.app.db.service.request;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -146,6 +147,19 @@ class InstanceGuardTest {
 
     assertEquals(
         VOTES, start(home, NETWORK, WallClock.system(), List.of(new Heartbeat(9, 5, 3_600_000))));
+  }
+
+  @Test
+  void theReleaseOfACopyIsALossOfEverythingUntilThen() throws IOException {
+    Path copy = copy(used("original", NETWORK), directory.resolve("copy"));
+    long beforeMicros = WallClock.system().unixMicros();
+
+    assertEquals(ExitStatus.DONE, DatabaseCommand.execute("release", "--dir=" + dataOf(copy)));
+
+    try (TestDatabase database = new TestDatabase(copy)) {
+      assertThat(database.store.missing().replica().provenance().acceptedLossMicros())
+          .isGreaterThanOrEqualTo(beforeMicros);
+    }
   }
 
   @Test

@@ -145,6 +145,8 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
    */
   boolean endBootstrap() throws IOException {
     boolean awaitedRecords = Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
+    // A machine that is replaced later would load records that have been deleted since.
+    Files.deleteIfExists(path.resolve(RECORDS));
     Path file = path.resolve(VOTER_FILE);
     String old = Files.exists(file) ? TextFile.read(file).text() : "";
     String text = new SettingsText().put("RAFT_GENESIS", "").appliedTo(old);
