@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -90,6 +91,25 @@ class AtomicKeysTest {
   void aWatchedHashCanBeReadAfterItHasGrownTooLargeForOneStep() {
     var _ = send("WATCH h", "HSET h " + fields(1_025));
     assertThat(send("HGET h f7", "HLEN h")).containsExactly("$1", ":1025");
+  }
+
+  @Test
+  void aKeyThatWasALargeHashIsReadAsWhatItIsNow() {
+    assertThat(send("HSET h " + fields(1_025), "HLEN h", "HLEN h", "SCARD h", "SMEMBERS h"))
+        .containsExactly(":1025", ":1025", ":1025", WRONG_TYPE, WRONG_TYPE);
+    assertThat(send("SET h 1", "HLEN h", "DEL h", "HSET h a 1", "HGETALL h"))
+        .containsExactly("+OK", WRONG_TYPE, ":1", ":1", "*[$a $1]");
+  }
+
+  @Test
+  void aRandomFieldOfALargeHashComesFromAnyPage() {
+    var _ = send("HSET h " + fields(2_000));
+
+    // All of 60 fair draws miss a half less than once in 10^17 runs.
+    assertThat(client.pipeline(Collections.nCopies(60, "HRANDFIELD h")))
+        .allMatch(name -> name.matches("\\$f\\d+"))
+        .anyMatch(name -> name.length() == "$f1000".length())
+        .anyMatch(name -> name.length() < "$f1000".length());
   }
 
   @Test

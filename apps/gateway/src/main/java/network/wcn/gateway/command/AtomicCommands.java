@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -52,11 +53,15 @@ final class AtomicCommands {
   static Command.Handler ofContent(
       KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
     return (store, arguments) -> {
+      if (sizeIfStillLarge(store, arguments).isPresent()) {
+        return read.apply(store, pagesOf(type, store, arguments));
+      }
       try {
         return store.read(
             arguments.key(), wanted, step -> read.apply(step, contentOf(type, step, arguments)));
       } catch (KeyTooLargeException e) {
         store.rethrowInStep(e);
+        store.largeMaps().add(store.storedHash(arguments.key()));
         return read.apply(store, pagesOf(type, store, arguments));
       }
     };
@@ -72,14 +77,25 @@ final class AtomicCommands {
       if (store.isInStep() || !store.mode().coversWholeKeys()) {
         return whole.run(store, arguments);
       }
+      OptionalLong ofLarge = sizeIfStillLarge(store, arguments);
+      if (ofLarge.isPresent()) {
+        requireType(type, store, arguments);
+        return Reply.of(ofLarge.getAsLong());
+      }
       Optional<Long> ofSmall = countIfSmall(type, store, arguments);
       if (ofSmall.isPresent()) {
         return Reply.of(ofSmall.get());
       }
       // That count can overlap a step that replaces every field.
-      long size = store.storedHash(arguments.key()).size();
-      return size > KeySelection.MAX_NAMED_FIELDS ? Reply.of(size) : whole.run(store, arguments);
+      OptionalLong size = store.largeMaps().countIfLarge(store.storedHash(arguments.key()));
+      return size.isPresent() ? Reply.of(size.getAsLong()) : whole.run(store, arguments);
     };
+  }
+
+  private static OptionalLong sizeIfStillLarge(Store store, Arguments arguments) {
+    return store.isInStep() || !store.isKnownToHaveAtomicKeys()
+        ? OptionalLong.empty()
+        : store.largeMaps().countIfStillLarge(store.storedHash(arguments.key()));
   }
 
   private static Optional<Long> countIfSmall(KeyType type, Store store, Arguments arguments) {
@@ -161,6 +177,11 @@ final class AtomicCommands {
     if (store.isInStep()) {
       return contentOf(type, store, arguments);
     }
+    requireType(type, store, arguments);
+    return store.storedHash(arguments.key());
+  }
+
+  private static void requireType(KeyType type, Store store, Arguments arguments) {
     Hash _ =
         store.read(
             arguments.key(),
@@ -170,7 +191,6 @@ final class AtomicCommands {
               content.requireType();
               return content;
             });
-    return store.storedHash(arguments.key());
   }
 
   private static Hash contentOf(KeyType type, Store store, Arguments arguments) {

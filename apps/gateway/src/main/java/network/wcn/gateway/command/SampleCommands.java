@@ -21,6 +21,7 @@ import network.wcn.gateway.resp.Reply;
 import network.wcn.gateway.store.HashContent;
 import network.wcn.gateway.store.KeyType;
 import network.wcn.gateway.store.Store;
+import network.wcn.gateway.store.StoredHash;
 
 /** The commands that return random members or fields, each with the same probability. */
 final class SampleCommands {
@@ -143,7 +144,15 @@ final class SampleCommands {
 
   private static Reply sample(Store store, HashContent content, Request request) {
     Reservoir reservoir = new Reservoir(store, request);
-    if (request.hasValues) {
+    if (request.count == 1 && content instanceof StoredHash large) {
+      large
+          .randomField(store.random())
+          .map(field ->
+              request.hasValues
+                  ? List.of(field.field(), field.record().value())
+                  : List.of(field.field()))
+          .ifPresent(reservoir::offer);
+    } else if (request.hasValues) {
       content.forEach((name, value) -> reservoir.offer(List.of(name, value)));
     } else {
       content.forEachName(name -> reservoir.offer(List.of(name)));

@@ -108,6 +108,7 @@ public final class Store {
       UniqueClock stepClock,
       ScanCursors cursors,
       KeyCounts counts,
+      LargeMaps largeMaps,
       Broker broker,
       AtomicBoolean hadAtomicKeys) {
     Shared with(Options other) {
@@ -121,6 +122,7 @@ public final class Store {
           stepClock,
           cursors,
           counts,
+          largeMaps,
           broker,
           hadAtomicKeys);
     }
@@ -150,6 +152,7 @@ public final class Store {
             new UniqueClock(clock),
             new ScanCursors(),
             new KeyCounts(records, clock),
+            new LargeMaps(),
             new Broker(records),
             new AtomicBoolean()),
         Database.FIRST,
@@ -391,6 +394,10 @@ public final class Store {
 
   public Broker broker() {
     return shared.broker;
+  }
+
+  public LargeMaps largeMaps() {
+    return shared.largeMaps;
   }
 
   public KeyCounts counts() {

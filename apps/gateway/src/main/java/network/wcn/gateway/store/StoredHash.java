@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import network.wcn.client.Pipeline;
 import network.wcn.client.Records;
@@ -102,6 +103,19 @@ public record StoredHash(Store store, Bytes stored) implements HashContent {
       cursor = Optional.of(page.entries().getLast().field());
     } while (page.hasNext());
     return cursor.isPresent();
+  }
+
+  /** Returns any field with the same probability, and reads only the pages up to it. */
+  public Optional<MapEntry> randomField(RandomGenerator random) {
+    Optional<MapEntry> last = Optional.empty();
+    for (long left = 1 + random.nextLong(Math.max(1, size())); left > 0; ) {
+      MapPage page = page((int) Math.min(left, PAGE_FIELDS), last.map(MapEntry::field));
+      if (!page.entries().isEmpty()) {
+        last = Optional.of(page.entries().getLast());
+      }
+      left = page.hasNext() && !page.entries().isEmpty() ? left - page.entries().size() : 0;
+    }
+    return last;
   }
 
   /** Returns when its last field expires. */

@@ -29,11 +29,14 @@ import org.jspecify.annotations.Nullable;
  * Finds a page of a namespace's keys in one database.
  *
  * <p>Records are stored in shard order, so the scan reads the records of all namespaces. It scans
- * ranges of shards that double in width, until the page is full or the scan reaches its cost limit.
+ * ever wider ranges of shards, until the page is full or the scan reaches its cost limit.
  */
 public final class KeyScan {
   /** No further range is begun after this many records. The last range may scan as many again. */
   static final long MAX_COST = 10_000;
+
+  /** How much wider than all earlier ranges the next one can be. Each costs a snapshot. */
+  private static final int MAX_GROWTH = 15;
 
   /** This many bytes count as one record. */
   private static final int BYTES_PER_COST = 1_024;
@@ -109,10 +112,8 @@ public final class KeyScan {
 
   private StorageResponse scan(Records records) {
     int nextShard = list.from().index();
-    for (int width = 1;
-        nextShard < ShardId.COUNT && cost < MAX_COST && byName.size() < KeyPages.countOf(list);
-        width *= 2) {
-      int end = Math.min(nextShard + width, ShardId.COUNT);
+    while (nextShard < ShardId.COUNT && cost < MAX_COST && byName.size() < KeyPages.countOf(list)) {
+      int end = Math.min(nextShard + nextWidth(nextShard - list.from().index()), ShardId.COUNT);
       ShardSet.Range shards = new ShardSet.Range(new ShardId(nextShard), new ShardId(end - 1));
       do {
         Optional<RecordKey> from = seekTarget;
@@ -122,6 +123,15 @@ public final class KeyScan {
       nextShard = end;
     }
     return KeyPages.firstPage(list, byName.values(), nextShard);
+  }
+
+  /** Returns how many shards should fill the page, if they are like the ones so far. */
+  private int nextWidth(long scannedShards) {
+    long toFill = scannedShards * (KeyPages.countOf(list) - byName.size()) / (byName.size() + 1);
+    long affordable = scannedShards * MAX_COST / (cost + 1);
+    // The margin usually saves one more range.
+    long wanted = Math.min(toFill + scannedShards / 16, affordable);
+    return (int) Math.max(1, Math.min(wanted, MAX_GROWTH * scannedShards));
   }
 
   private boolean visit(RecordKey key, StoredRecord record) {
