@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.draft.KeyDraft;
+import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.StepTime;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
@@ -65,6 +66,16 @@ class StepTimeTest {
   void aStepThatIsAlwaysOvertakenKeepsItsTimeInTheEnd() {
     assertThat(IntStream.range(0, 100).mapToLong(this::timeOnPart).distinct())
         .hasSize(StepTime.MAX_TIMES);
+  }
+
+  @Test
+  void aTimeFromAWrongEstimateIsNotKept() {
+    LoadedKey read =
+        Examples.read(Wanted.SMALL_MAP, Optional.empty(), List.of(), /* isWholeMap= */ true);
+    LoadedKey guess = read.guessAt(read.snapshot().unixMillis() - 6_000);
+
+    assertEquals(1, time.on(new KeyDraft(guess, ValueCodec.PLAIN, TimeToLive.MAX), clock));
+    assertEquals(2, time.on(new KeyDraft(read, ValueCodec.PLAIN, TimeToLive.MAX), clock));
   }
 
   @Test
