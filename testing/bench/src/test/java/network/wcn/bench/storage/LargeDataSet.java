@@ -30,8 +30,11 @@ import network.wcn.port.storage.Merge;
  * fields of a map. Nine of ten live for an hour, the others for 20 days. Values do not compress.
  */
 final class LargeDataSet {
-  /** When all records were written, in Unix seconds. */
-  static final long WRITTEN_SECONDS = 1_770_000_000L;
+  /**
+   * When all records were written, in Unix seconds. It lies ahead, because a database refuses calls
+   * while its clock is behind the dates of its files.
+   */
+  static final long WRITTEN_SECONDS = 2_500_000_000L;
 
   private static final int VALUE_BYTES = 128;
   private static final int BATCH_RECORDS = 10_000;
