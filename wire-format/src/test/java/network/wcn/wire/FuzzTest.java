@@ -257,10 +257,12 @@ class FuzzTest {
           return marked;
         },
         recorded("onchain.json", "operators", "data"));
+    List<Bytes> addresses = List.of(new KeySpaceAddress(KEY, List.of("peer@host:3010")).seal(KEY));
+    add("KeySpaceAddress.open", sealed -> KeySpaceAddress.open(sealed, KEY), addresses);
     add(
-        "KeySpaceAddress.open",
-        sealed -> KeySpaceAddress.open(sealed, KEY),
-        List.of(new KeySpaceAddress(KEY, List.of("peer@host:3010")).seal(KEY)));
+        "KeySpaceAddress.ifIgnoringParent",
+        sealed -> KeySpaceAddress.ifIgnoringParent(sealed, KEY),
+        addresses);
     OnChainData reader = new OnChainData(KEY);
     add(
         "OnChainData.operator",

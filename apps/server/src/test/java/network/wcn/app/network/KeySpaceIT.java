@@ -117,7 +117,7 @@ class KeySpaceIT {
     try (WcnClient granted = WcnClient.builder().config(shop).connect()) {
       granted.records().set("order", "paid", TTL);
 
-      String _ = parent.network("revoke shop").done();
+      assertThat(parent.network("revoke shop").err()).contains("1 of the nodes did not reply");
 
       assertThatThrownBy(() -> granted.records().get("cart"))
           .isInstanceOf(OperationException.class);
