@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
@@ -47,7 +48,12 @@ class QuotaIT {
       assertThat(machines.network("quota shoop --rate 5").err())
           .contains("there is no client shoop");
       assertThat(machines.network("quota shop --storage 0").err()).contains("such as 500MB");
+      Path savedView = directory.resolve("owner", NetworkDirectory.VIEW);
+      byte[] withoutQuota = Files.readAllBytes(savedView);
       String _ = machines.network("quota shop --storage 1GB").done();
+      assertThat(Files.readAllBytes(savedView))
+          .as("what a restore uses")
+          .isNotEqualTo(withoutQuota);
       try (WcnClient shop =
               await()
                   .ignoreExceptions()
