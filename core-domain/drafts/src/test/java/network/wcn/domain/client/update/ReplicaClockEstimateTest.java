@@ -14,7 +14,7 @@ class ReplicaClockEstimateTest {
   private final ReplicaClockEstimate estimate = new ReplicaClockEstimate();
 
   @ParameterizedTest
-  @CsvSource({"950, 1000", "600, 700"})
+  @CsvSource({"950, 1000", "1300, 1350", "600, 700"})
   void theRoundTripIsNotMistakenForAnOffset(long replicaMillis, long expectedMillis) {
     estimate.onSnapshot(replicaMillis, SENT, RECEIVED);
 
