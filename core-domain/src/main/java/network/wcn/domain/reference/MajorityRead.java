@@ -12,6 +12,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.quorum.MajorityQuorum;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer.Detail;
@@ -96,8 +97,7 @@ class MajorityRead extends RecordRead {
   }
 
   private Optional<RecordCopy> copyOfMajority() {
-    List<RecordCopy> votes =
-        set.replicas().stream().map(copies::get).filter(Objects::nonNull).toList();
+    List<RecordCopy> votes = votes();
     for (RecordCopy candidate : votes) {
       List<RecordCopy> alike = votes.stream().filter(candidate::looksLike).toList();
       if (alike.size() >= set.required()) {
@@ -106,6 +106,21 @@ class MajorityRead extends RecordRead {
       }
     }
     return Optional.empty();
+  }
+
+  /** A copy that has expired only by its own replica's clock must not vote for "not found". */
+  private List<RecordCopy> votes() {
+    List<RecordCopy> answered =
+        set.replicas().stream().map(copies::get).filter(Objects::nonNull).toList();
+    if (answered.size() < set.required()) {
+      return List.of();
+    }
+    ReplicaClocks clocks = new ReplicaClocks(context.quorum());
+    copies.forEach((replica, copy) -> clocks.add(replica, copy.clockUnixMillis()));
+    return answered.stream()
+        .map(copy -> copy.noLaterThan(clocks.reached()))
+        .filter(copy -> copy.looksLike(copy.noLaterThan(clocks.passed())))
+        .toList();
   }
 
   /** Returns whether no majority of the new replicas can have a later write than {@code agreed}. */

@@ -70,6 +70,19 @@ class MajorityReadTest {
   }
 
   @Test
+  void aClockThatIsAheadDoesNotJoinTheReplicasThatMissedAWrite() {
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode();
+    group.store(single(), VALUE, 2, 3, 4);
+    group.replicas.clocksAheadMillis.put(2, Integer.MAX_VALUE);
+
+    group.begin(new Operation.Get(single()));
+    group.settle();
+
+    assertEquals(FOUND, group.answer());
+  }
+
+  @Test
   void aMapIsCountedByItsFieldsWhenReplicasHaveMissedDifferentDeletions() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0, 1, 2, 3, 4);

@@ -96,6 +96,12 @@ public record RecordCopy(
     return new RecordCopy(header, value, valueHash, other, clockUnixMillis, isExact);
   }
 
+  /** Returns this copy as it is at {@code unixMillis}, if its replica's clock is later. */
+  public RecordCopy noLaterThan(long unixMillis) {
+    return new RecordCopy(
+        header, value, valueHash, mapHeader, Math.min(clockUnixMillis, unixMillis), isExact);
+  }
+
   static RecordCopy nothing(long clockUnixMillis) {
     return new RecordCopy(
         Optional.empty(),
