@@ -21,11 +21,14 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -134,8 +137,8 @@ public final class RecordHandle {
               () -> writeOnce(expected, change, requestId.get()), Futures.CALLBACKS));
     }
     CombinedUpdate.UpdateFunction nextRecord =
-        (stored, unused) ->
-            stored.map(LiveRecord::version).equals(expected) ? apply(change, stored) : stored;
+        (stored, unused, ttls) ->
+            stored.map(LiveRecord::version).equals(expected) ? apply(change, stored, ttls) : stored;
     CombinedUpdate.Applied applied =
         await(
             operations.update(
@@ -152,17 +155,23 @@ public final class RecordHandle {
     }
     Optional<LiveRecord> before =
         expected.map(version -> new LiveRecord(Bytes.empty(), Expiration.NEVER, version));
-    Optional<LiveRecord> after = apply(change, Optional.empty());
+    CountedTtls.Collector collector = new CountedTtls.Collector();
+    Optional<LiveRecord> after = apply(change, Optional.empty(), collector);
+    CountedTtls ttls = collector.toTtls();
     Condition condition = new Condition(expected.orElse(RecordVersion.NONE), Optional.empty());
     return new Updated(
         before,
         operations
             .sender()
             .decide(
-                new Operation.Conditional(
-                    UpdateRounds.writeOf(key, after, id), condition, id.random()))
-            .map(version ->
-                after.map(record -> new LiveRecord(record.value(), record.expiration(), version)))
+                new Operation.Update(
+                    UpdateRounds.writeOf(key, after, id),
+                    condition,
+                    id.random(),
+                    new Turn(id.time(), /* holdMillis= */ 0),
+                    /* acknowledgedId= */ 0,
+                    ttls))
+            .map(applied -> after.map(record -> ttls.storedAs(applied, record)))
             .orElse(before));
   }
 
@@ -215,12 +224,13 @@ public final class RecordHandle {
           "an update may take several requests; use setIfVersion with a request ID");
     }
     CombinedUpdate.UpdateFunction nextRecord =
-        (stored, isMap) ->
+        (stored, isMap, ttls) ->
             apply(
                 Objects.requireNonNull(
                     function.apply(decrypt(stored), isMap),
                     "the function returned null; Change.NONE changes nothing"),
-                stored);
+                stored,
+                ttls);
     return operations
         .update(
             key,
@@ -233,12 +243,16 @@ public final class RecordHandle {
     return stored.map(record -> operations.decrypt(key, record));
   }
 
-  private Optional<LiveRecord> apply(Change change, Optional<LiveRecord> stored) {
+  private Optional<LiveRecord> apply(
+      Change change, Optional<LiveRecord> stored, CountedTtls.Collector ttls) {
     return switch (change) {
       case Change.None unused -> stored;
       case Change.Delete unused -> Optional.empty();
-      case Change.Set(Bytes value, Duration ttl) ->
-          apply(new Change.SetUntil(value, operations.clock().expiration(ttl)), stored);
+      case Change.Set(Bytes value, Duration ttl) -> {
+        Expiration end = operations.clock().expiration(ttl);
+        long ttlMillis = new TimeToLive(ttl, operations.clock().maxTtl()).millis();
+        yield apply(new Change.SetUntil(value, ttls.add(end, ttlMillis)), stored, ttls);
+      }
       case Change.SetUntil(Bytes value, Expiration expiration) -> {
         Operation.Set set =
             operations.newSet(key, value, capRetainedExpiration(expiration, stored));

@@ -3,7 +3,9 @@ package network.wcn.domain.client;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.ReplicaMetadata;
@@ -22,6 +24,7 @@ public final class CombinedUpdate {
   private final List<Outcome> outcomes;
   private final Optional<LiveRecord> finalRecord;
   private final int lastChangeIndex;
+  private final CountedTtls ttls;
 
   /**
    * One update.
@@ -45,8 +48,10 @@ public final class CombinedUpdate {
      * Returns {@code stored} to change nothing, empty to delete, or a new record without a version.
      *
      * @param isMap whether the record is absent and its key holds a map
+     * @param ttls takes the new expiration, if that stands for a TTL
      */
-    Optional<LiveRecord> apply(Optional<LiveRecord> stored, boolean isMap);
+    Optional<LiveRecord> apply(
+        Optional<LiveRecord> stored, boolean isMap, CountedTtls.Collector ttls);
   }
 
   /** The result of one step. */
@@ -60,7 +65,11 @@ public final class CombinedUpdate {
   public record Failed(Throwable cause) implements Outcome {}
 
   private CombinedUpdate(
-      List<Outcome> outcomes, Optional<LiveRecord> finalRecord, int lastChangeIndex) {
+      List<Outcome> outcomes,
+      Optional<LiveRecord> finalRecord,
+      int lastChangeIndex,
+      CountedTtls ttls) {
+    this.ttls = ttls;
     this.outcomes = List.copyOf(outcomes);
     this.finalRecord = finalRecord;
     this.lastChangeIndex = lastChangeIndex;
@@ -74,8 +83,9 @@ public final class CombinedUpdate {
     List<Outcome> outcomes = new ArrayList<>();
     Optional<LiveRecord> current = stored;
     int lastChangeIndex = NO_CHANGE;
+    CountedTtls.Collector ttls = new CountedTtls.Collector();
     for (Step step : steps) {
-      Outcome outcome = run(step, current, isMap);
+      Outcome outcome = run(step, current, isMap, ttls);
       outcomes.add(outcome);
       if (outcome instanceof Applied applied && !applied.after().equals(current)) {
         current = applied.after();
@@ -85,12 +95,13 @@ public final class CombinedUpdate {
         }
       }
     }
-    return new CombinedUpdate(outcomes, current, lastChangeIndex);
+    return new CombinedUpdate(outcomes, current, lastChangeIndex, ttls.toTtls());
   }
 
-  private static Outcome run(Step step, Optional<LiveRecord> before, boolean isMap) {
+  private static Outcome run(
+      Step step, Optional<LiveRecord> before, boolean isMap, CountedTtls.Collector ttls) {
     try {
-      return new Applied(before, step.function().apply(before, isMap && before.isEmpty()));
+      return new Applied(before, step.function().apply(before, isMap && before.isEmpty(), ttls));
     } catch (Throwable failure) {
       // Even an Error must reach the step's caller, and leave the other steps running.
       return new Failed(failure);
@@ -117,6 +128,10 @@ public final class CombinedUpdate {
     return finalRecord;
   }
 
+  public CountedTtls ttls() {
+    return ttls;
+  }
+
   /** Returns one outcome for each step that ran. The remaining steps need another write. */
   public List<Outcome> outcomes() {
     return outcomes;
@@ -124,15 +139,14 @@ public final class CombinedUpdate {
 
   /**
    * Returns this update after its {@linkplain #needsWrite write} has succeeded. Only the last step
-   * that changed the record gets {@code version}, because the records of earlier steps were never
+   * that changed the record gets the version, because the records of earlier steps were never
    * stored.
    */
-  public CombinedUpdate writtenAs(RecordVersion version) {
-    Optional<LiveRecord> stored =
-        finalRecord.map(record -> new LiveRecord(record.value(), record.expiration(), version));
+  public CombinedUpdate writtenAs(Answer.Decided applied) {
+    Optional<LiveRecord> stored = finalRecord.map(record -> ttls.storedAs(applied, record));
     Applied lastChange = (Applied) outcomes.get(lastChangeIndex);
     List<Outcome> written = new ArrayList<>(outcomes);
     written.set(lastChangeIndex, new Applied(lastChange.before(), stored));
-    return new CombinedUpdate(written, stored, lastChangeIndex);
+    return new CombinedUpdate(written, stored, lastChangeIndex, ttls);
   }
 }

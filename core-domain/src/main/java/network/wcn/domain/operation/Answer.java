@@ -29,10 +29,16 @@ public sealed interface Answer {
    *
    * @param version the version of the write, if it was applied. If the outcome is unknown, the time
    *     of the latest request that was decided
+   * @param countedFromMillis the time from which the request's {@link CountedTtls} count; 0 if it
+   *     has none, or if this answers a retry
    */
-  record Decided(Outcome outcome, RecordVersion version) implements Answer {
+  record Decided(Outcome outcome, RecordVersion version, long countedFromMillis) implements Answer {
     /** The answer to a write whose condition does not hold. */
     public static final Decided CONFLICT = new Decided(Outcome.CONFLICT, RecordVersion.NONE);
+
+    public Decided(Outcome outcome, RecordVersion version) {
+      this(outcome, version, /* countedFromMillis= */ 0);
+    }
 
     /** Whether the write took effect. */
     public enum Outcome {

@@ -14,11 +14,24 @@ import network.wcn.domain.record.Expiration;
  * @param named one for each of {@link KeySelection#named}; empty where nothing is written
  * @param replacesKey whether the single record takes the place of whatever the key holds. The
  *     update's condition then need not hold
+ * @param ttls the expirations that stand for a TTL
  */
 public record KeyChange(
-    List<Optional<Edit>> named, Optional<HeaderEdit> header, boolean replacesKey) {
+    List<Optional<Edit>> named,
+    Optional<HeaderEdit> header,
+    boolean replacesKey,
+    CountedTtls ttls) {
   /** A write to one record. */
-  public sealed interface Edit {}
+  public sealed interface Edit {
+    /** Returns the expiration that the record gets; empty for a delete. */
+    default Optional<Expiration> newExpiration() {
+      return switch (this) {
+        case Put put -> Optional.of(put.expiration);
+        case Expire change -> Optional.of(change.expiration);
+        case Delete unused -> Optional.empty();
+      };
+    }
+  }
 
   public record Put(Bytes value, Expiration expiration) implements Edit {}
 
@@ -54,7 +67,24 @@ public record KeyChange(
   }
 
   public KeyChange(List<Optional<Edit>> named, Optional<HeaderEdit> header) {
-    this(named, header, /* replacesKey= */ false);
+    this(named, header, /* replacesKey= */ false, CountedTtls.NONE);
+  }
+
+  /** Returns this change with its TTLs counted from {@code unixMillis}. */
+  public KeyChange countedFrom(long unixMillis) {
+    if (ttls.isEmpty()) {
+      return this;
+    }
+    return new KeyChange(
+        named.stream().map(each -> each.map(edit -> ttls.countFrom(unixMillis, edit))).toList(),
+        header.map(edit ->
+            new HeaderEdit(
+                edit.type,
+                ttls.countFrom(unixMillis, edit.expiration),
+                edit.clearsFields,
+                edit.replacedExpiration)),
+        replacesKey,
+        CountedTtls.NONE);
   }
 
   /** Returns the change that writes nothing. */
@@ -76,12 +106,7 @@ public record KeyChange(
   public Optional<Expiration> latestExpiration() {
     List<Expiration> expirations = new ArrayList<>(named.size() + 1);
     for (Optional<Edit> edit : named) {
-      switch (edit.orElse(null)) {
-        case Put put -> expirations.add(put.expiration);
-        case Expire change -> expirations.add(change.expiration);
-        case Delete unused -> {}
-        case null -> {}
-      }
+      edit.flatMap(Edit::newExpiration).ifPresent(expirations::add);
     }
     header
         .filter(edit ->
@@ -97,12 +122,7 @@ public record KeyChange(
     Optional<Expiration> latest = header.map(HeaderEdit::expiration).filter(Expiration::isDefault);
     // Index 0 is the single record.
     for (Optional<Edit> edit : named.subList(1, named.size())) {
-      Expiration wanted =
-          switch (edit.orElse(null)) {
-            case Put put -> put.expiration;
-            case Expire change -> change.expiration;
-            case null, default -> Expiration.NEVER;
-          };
+      Expiration wanted = edit.flatMap(Edit::newExpiration).orElse(Expiration.NEVER);
       if (wanted.isDefault() && latest.stream().allMatch(wanted::isAfter)) {
         latest = Optional.of(wanted);
       }

@@ -68,10 +68,7 @@ public record KeyCondition(
     return InheritedTtls.markedIn(digests).fingerprint(compared, includesVersions) == fingerprint;
   }
 
-  /**
-   * Returns whether an estimated time fits the bounds of the replicas' time. The update may have
-   * counted a TTL from it, or stored it.
-   */
+  /** Returns whether an estimated time fits the bounds of the replicas' time. */
   public boolean isEstimateWithin(long passedMillis, long reachedMillis) {
     return !isTimeEstimated
         || (unixMillis >= passedMillis - MAX_ESTIMATE_AGE_MILLIS

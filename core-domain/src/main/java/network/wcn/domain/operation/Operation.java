@@ -175,6 +175,11 @@ public sealed interface Operation {
       return new Turn(write().version(), 0);
     }
 
+    /** Returns the TTL that the write's expiration stands for, if any. */
+    default CountedTtls ttls() {
+      return CountedTtls.NONE;
+    }
+
     @Override
     default RecordKey recordKey() {
       return write().recordKey();
@@ -218,10 +223,15 @@ public sealed interface Operation {
    *     and that the client will not send again, so that replicas can drop its outcome from their
    *     log; 0 for none
    */
-  record Update(Write write, Condition condition, long id, Turn turn, long acknowledgedId)
+  record Update(
+      Write write, Condition condition, long id, Turn turn, long acknowledgedId, CountedTtls ttls)
       implements CompareAndSet {
     public Update {
       var unused = new Conditional(write, condition, id); // Validates the arguments.
+    }
+
+    public Update(Write write, Condition condition, long id, Turn turn, long acknowledgedId) {
+      this(write, condition, id, turn, acknowledgedId, CountedTtls.NONE);
     }
   }
 

@@ -2,6 +2,7 @@ package network.wcn.domain.record;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * How long a client wants a record to live, counted from its write.
@@ -57,6 +58,12 @@ public record TimeToLive(Duration duration, Duration max) {
             + duration.toSeconds() * 1_000_000
             + Math.ceilDiv(duration.toNanosPart(), 1_000);
     return new Expiration(Math.ceilDiv(endMicros, 1_000_000));
+  }
+
+  /** Returns the milliseconds, rounded up, or the largest long if there are more. */
+  public long millis() {
+    return TimeUnit.MILLISECONDS.convert(duration)
+        + (duration.toNanosPart() % 1_000_000 == 0 ? 0 : 1);
   }
 
   private static String inSeconds(Duration duration) {

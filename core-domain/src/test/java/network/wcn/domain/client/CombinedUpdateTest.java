@@ -10,6 +10,7 @@ import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.CombinedUpdate.Applied;
 import network.wcn.domain.client.CombinedUpdate.Step;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.Expiration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CombinedUpdateTest {
   private static final Optional<LiveRecord> ABSENT = Optional.empty();
   private static final RecordVersion WRITTEN = new RecordVersion(7);
-  private static final Step KEEP = step((stored, _) -> stored);
+  private static final Step KEEP = step((stored, _, _) -> stored);
 
   private static Optional<LiveRecord> record(String value, RecordVersion version) {
     return Optional.of(new LiveRecord(Bytes.utf8(value), Expiration.NEVER, version));
@@ -34,7 +35,7 @@ class CombinedUpdateTest {
   }
 
   private static Step set(String value) {
-    return step((_, _) -> record(value));
+    return step((_, _, _) -> record(value));
   }
 
   private static Step withOwnVersion(Step step) {
@@ -47,7 +48,9 @@ class CombinedUpdateTest {
 
   @Test
   void eachStepSeesTheOneBeforeAndOnlyTheLastChangeGetsTheVersion() {
-    CombinedUpdate written = combine(set("a"), set("b"), KEEP).writtenAs(WRITTEN);
+    CombinedUpdate written =
+        combine(set("a"), set("b"), KEEP)
+            .writtenAs(new Answer.Decided(Answer.Decided.Outcome.APPLIED, WRITTEN));
 
     assertEquals(record("b", WRITTEN), written.finalRecord());
     assertEquals(
@@ -61,7 +64,7 @@ class CombinedUpdateTest {
   @Test
   void anyChangeNeedsAWriteEvenIfItIsUndone() {
     assertFalse(combine(KEEP, KEEP).needsWrite());
-    assertTrue(combine(set("a"), step((_, _) -> ABSENT)).needsWrite());
+    assertTrue(combine(set("a"), step((_, _, _) -> ABSENT)).needsWrite());
   }
 
   @Test
@@ -70,7 +73,7 @@ class CombinedUpdateTest {
 
     CombinedUpdate update =
         combine(
-            step((_, _) -> {
+            step((_, _, _) -> {
               throw error;
             }),
             set("a"));
@@ -90,7 +93,7 @@ class CombinedUpdateTest {
 
   @Test
   void aKeyCountsAsAMapOnlyWhileItsRecordIsAbsent() {
-    Step storeType = step((_, isMap) -> record(isMap ? "map" : "other"));
+    Step storeType = step((_, isMap, _) -> record(isMap ? "map" : "other"));
 
     CombinedUpdate update =
         CombinedUpdate.of(List.of(storeType, storeType), ABSENT, /* isMap= */ true);

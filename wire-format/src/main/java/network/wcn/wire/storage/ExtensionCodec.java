@@ -2,10 +2,13 @@ package network.wcn.wire.storage;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
@@ -119,6 +122,7 @@ final class ExtensionCodec {
     out.u64(update.turn().since().micros());
     out.u16(update.turn().holdMillis());
     out.u64(update.acknowledgedId());
+    writeTtls(out, update.ttls());
   }
 
   static Operation readHints(PostcardReader in, Operation.Conditional plain) {
@@ -127,13 +131,39 @@ final class ExtensionCodec {
         plain.condition(),
         plain.id(),
         new Turn(RecordCodec.readVersion(in), in.u16()),
-        in.u64());
+        in.u64(),
+        readTtls(in));
+  }
+
+  private static void writeTtls(PostcardWriter out, CountedTtls ttls) {
+    if (!ttls.isEmpty()) {
+      out.list(
+          List.copyOf(ttls.millisByEnd().entrySet()),
+          (to, ttl) -> {
+            to.u64(ttl.getKey());
+            to.u64(ttl.getValue());
+          });
+    }
+  }
+
+  private static CountedTtls readTtls(PostcardReader in) {
+    if (in.remaining() == 0) {
+      return CountedTtls.NONE;
+    }
+    SortedMap<Long, Long> millisByEnd = new TreeMap<>();
+    for (int left = in.count(/* minElementSizeBytes= */ 2); left > 0; left--) {
+      millisByEnd.put(in.u64(), in.u64());
+    }
+    return new CountedTtls(millisByEnd);
   }
 
   static void writeDecided(PostcardWriter out, Answer.Decided decided) {
     out.variant(DECIDED);
     out.variant(OUTCOMES.indexOf(decided.outcome()));
     out.u64(decided.version().micros());
+    if (decided.countedFromMillis() != 0) {
+      out.u64(decided.countedFromMillis());
+    }
   }
 
   static void writeKeys(PostcardWriter out, Answer.Keys page) {
@@ -158,7 +188,10 @@ final class ExtensionCodec {
       return new Answer.Snapshot(KeyCodec.readSnapshot(in));
     }
     return kind == DECIDED
-        ? new Answer.Decided(OUTCOMES.get(in.variant(OUTCOMES.size())), RecordCodec.readVersion(in))
+        ? new Answer.Decided(
+            OUTCOMES.get(in.variant(OUTCOMES.size())),
+            RecordCodec.readVersion(in),
+            in.remaining() == 0 ? 0 : in.u64())
         : new Answer.Keys(
             in.list(MIN_KEY_SIZE_BYTES, key -> new ListedKey(key.bytes(), key.bool(), key.u64())),
             in.variant(ShardId.COUNT + 1));
@@ -188,6 +221,7 @@ final class ExtensionCodec {
                 to.bytes(earlier.key().key());
                 KeyCodec.writeId(to, earlier.id());
               });
+          update.ifPresent(known -> writeTtls(body, known.change().ttls()));
         });
   }
 
@@ -199,7 +233,7 @@ final class ExtensionCodec {
     if (!(plain instanceof Operation.UpdateKey update)) {
       return new Operation.ReadKey(selection);
     }
-    KeyChange change = new KeyChange(update.change().named(), update.change().header(), in.bool());
+    boolean replacesKey = in.bool();
     KeyCondition condition = update.condition();
     return update.with(
         new KeyCondition(
@@ -211,6 +245,7 @@ final class ExtensionCodec {
             in.option(rest ->
                 new KeyCondition.Earlier(
                     new MapKey(plain.namespace(), rest.bytes()), KeyCodec.readId(rest)))),
-        change);
+        new KeyChange(
+            update.change().named(), update.change().header(), replacesKey, readTtls(in)));
   }
 }

@@ -3,8 +3,10 @@ package network.wcn.wire.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.api.StorageMethod;
@@ -13,6 +15,7 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Answer.Decided.Outcome;
 import network.wcn.domain.operation.Condition;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.ListedKey;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -85,6 +88,7 @@ class ExtensionCodecTest {
   @Test
   void answersFollowAnAbsentExpiration() {
     assertResponse("05 00 05", new Answer.Decided(Outcome.APPLIED, FIVE));
+    assertResponse("05 00 05 09", new Answer.Decided(Outcome.APPLIED, FIVE, 9));
     assertResponse("05 01 00", Answer.Decided.CONFLICT);
     assertResponse(
         "06 01 016b0109 808004",
@@ -125,6 +129,16 @@ class ExtensionCodecTest {
         new Operation.Conditional(ROUNDED, Condition.ABSENT, 7),
         "f757434e02 01 09 f757434e03 03 05 08 04",
         new Operation.Update(EXACT, Condition.ABSENT, 7, new Turn(FIVE, 8), 4));
+    assertExtends(
+        new Operation.Conditional(ROUNDED, Condition.ABSENT, 7),
+        "f757434e02 01 09 f757434e03 07 05 08 04 01 9127 03",
+        new Operation.Update(
+            EXACT,
+            Condition.ABSENT,
+            7,
+            new Turn(FIVE, 8),
+            4,
+            new CountedTtls(new TreeMap<>(Map.of(5_009L, 3L)))));
     assertExtends(
         new Operation.Get(KEY),
         "f757434e04 27 01 01 01 01 22"

@@ -159,7 +159,7 @@ final class FieldExpiryCommands {
                   hash.field(name)
                       .expiration()
                       .map(stored -> MapTtl.ownExpiration(stored, hashExpiration)),
-                  store.nowUnixMillis()));
+                  store));
     };
   }
 

@@ -72,9 +72,7 @@ final class KeyCommands {
     return (store, arguments) -> {
       Bytes key = arguments.key();
       return store.read(
-          key,
-          Wanted.NOTHING,
-          step -> form.toReply(step.key(key).expiration(), step.nowUnixMillis()));
+          key, Wanted.NOTHING, step -> form.toReply(step.key(key).expiration(), step));
     };
   }
 

@@ -35,6 +35,9 @@ public record ExpiryCondition(Set<String> flags, boolean needsMark) {
     if (flags.contains("gt") && flags.contains("lt")) {
       throw new ErrorReplyException("ERR GT and LT options at the same time are not compatible");
     }
+    if (flags.contains("gt") || flags.contains("lt")) {
+      store.fixTtls();
+    }
     return new ExpiryCondition(
         flags,
         (flags.contains("nx") || flags.contains("xx")) && store.defaultExpiration().isDefault());

@@ -408,9 +408,29 @@ public final class Store {
   public long nowUnixMillis() {
     return switch (scope) {
       case Network _ -> shared.clock.millis();
-      case OneKey(KeyDraft draft, _) -> draft.nowUnixMillis();
+      case OneKey(KeyDraft draft, _) -> draft.roughUnixMillis();
       case OneString(PerRecordDraft draft) -> draft.nowUnixMillis();
     };
+  }
+
+  long millisUntil(Expiration end) {
+    return scope instanceof OneKey(KeyDraft draft, _)
+        ? draft.millisUntil(end)
+        : end.unixMillis() - nowUnixMillis();
+  }
+
+  /** Returns {@code end}, which was counted from {@link #nowUnixMillis}, as a TTL of this step. */
+  Expiration asTtl(Expiration end) {
+    return scope instanceof OneKey(KeyDraft draft, _) ? draft.asTtl(end) : end;
+  }
+
+  /**
+   * Makes this step's TTLs final, because a command returns or compares the times of their ends.
+   */
+  void fixTtls() {
+    if (scope instanceof OneKey(KeyDraft draft, _)) {
+      long _ = draft.nowUnixMillis();
+    }
   }
 
   /** Returns the time for a {@code TIME} command, which is later with each call. */
@@ -527,7 +547,9 @@ public final class Store {
   }
 
   public boolean isPast(Expiration expiration) {
-    return expiration.unixMillis() <= nowUnixMillis();
+    return scope instanceof OneKey(KeyDraft draft, _)
+        ? draft.isPast(expiration)
+        : expiration.unixMillis() <= nowUnixMillis();
   }
 
   private TtlPolicy ttlPolicy() {
@@ -545,7 +567,7 @@ public final class Store {
    * a clock that is ahead of the step's time.
    */
   Expiration cappedIn(KeyDraft step, Expiration granted) {
-    return cappedAt(step.nowUnixMillis(), granted);
+    return cappedAt(step.roughUnixMillis(), granted);
   }
 
   Expiration cappedAt(long nowUnixMillis, Expiration granted) {

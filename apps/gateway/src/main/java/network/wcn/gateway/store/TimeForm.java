@@ -52,7 +52,8 @@ public enum TimeForm {
         || number > (Long.MAX_VALUE - startMillis) / unitMillis) {
       throw ErrorReplyException.invalidExpiry(arguments.name());
     }
-    return store.grant(expirationAt(startMillis + number * unitMillis));
+    Expiration granted = store.grant(expirationAt(startMillis + number * unitMillis));
+    return isAbsolute ? granted : store.asTtl(granted);
   }
 
   /** Returns the nearest expiration that can be stored as a TTL. */
@@ -61,11 +62,16 @@ public enum TimeForm {
   }
 
   /** Returns an expiration in this form: -1 for no TTL, and -2 if there is no record. */
-  public Reply toReply(Optional<Expiration> expiration, long nowUnixMillis) {
+  public Reply toReply(Optional<Expiration> expiration, Store store) {
     if (expiration.isEmpty() || !expiration.get().isExplicit()) {
       return Reply.of(expiration.isEmpty() ? -2 : -1);
     }
-    long millis = Math.max(0, expiration.get().unixMillis() - (isAbsolute ? 0 : nowUnixMillis));
+    if (isAbsolute) {
+      store.fixTtls();
+    }
+    long millis =
+        Math.max(
+            0, isAbsolute ? expiration.get().unixMillis() : store.millisUntil(expiration.get()));
     // Rounding down undoes the network's rounding up. An exact time is rounded as Redis does.
     return Reply.of((expiration.get().isExact() ? millis + unitMillis / 2 : millis) / unitMillis);
   }

@@ -130,7 +130,9 @@ class TwoGatewaysTest {
   @CsvSource({
     "SET lock a NX PX 5000, 6000",
     "SET lock a PX 5000, 6000",
-    "SET lock a NX PX 5000, 150"
+    "SET lock a NX PX 5000, 150",
+    "SET lock a NX PX 5000, 80",
+    "SETEX lock 5 a, 80"
   })
   void aTtlDoesNotCountFromBeforeAPauseOfTheGateway(String request, int pauseMillis) {
     try (WcnClient paused = SkewedClients.paused(network)) {
@@ -141,16 +143,77 @@ class TwoGatewaysTest {
       assertEquals(Reply.OK, run(store, request));
     }
 
-    network.advance(Duration.ofMillis(4_900));
+    network.advance(Duration.ofMillis(4_990));
     assertEquals(Reply.Nil.INSTANCE, run(other, "SET lock b NX"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"PEXPIRE h 5000", "HPEXPIRE h 5000 FIELDS 1 f"})
+  void theTtlOfAHashOrFieldCountsFromTheTimeOfTheReplicas(String request) {
+    try (WcnClient paused = SkewedClients.paused(network)) {
+      Store store = storeOf(paused);
+      var _ = run(store, "EXISTS h; HSET h f v");
+      network.advance(Duration.ofMillis(80));
+
+      var _ = run(store, request);
+    }
+
+    network.advance(Duration.ofMillis(4_990));
+    assertEquals(Reply.of(1), run(other, "EXISTS h"));
+    network.advance(Duration.ofMillis(20));
+    assertEquals(Reply.of(0), run(other, "EXISTS h"));
+  }
+
   @Test
-  void anUpdateDoesNotStoreATimeFromBeforeAPauseOfItsClient() {
+  void aLockIsReleasedInOneCallAfterTheReplicasHaveCountedItsTtl() {
+    try (WcnClient paused = SkewedClients.paused(network)) {
+      Store store = storeOf(paused);
+      var _ = run(store, "EXISTS other");
+      network.advance(Duration.ofMillis(80));
+      long before = paused.routeCounts().coordinator();
+
+      assertEquals(Reply.of(1), run(store, "SET lock a NX PX 5000; DELIFEQ lock a"));
+
+      assertEquals(2, paused.routeCounts().coordinator() - before);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {80, 20_000})
+  void aLockOfAJavaClientDoesNotCountFromItsClock(int pauseMillis) {
+    network.advance(Duration.ofMillis(1_950 - network.now().toEpochMilli() % 1_000));
+    Duration ttl = Duration.ofSeconds(30);
+    Bytes token = Bytes.utf8("a");
     try (WcnClient paused = SkewedClients.paused(network)) {
       Records records = paused.privateNamespace(key);
       boolean _ = records.key("other").read(draft -> draft.single().exists());
-      network.advance(Duration.ofSeconds(6));
+      network.advance(Duration.ofMillis(pauseMillis));
+
+      var _ = records.at("a").setIfAbsent(token, ttl).orElseThrow();
+      var handle = records.at("b");
+      var _ = handle.withRequestId(handle.newRequestId()).setIfAbsent(token, ttl).orElseThrow();
+      boolean _ =
+          records
+              .key("c")
+              .update(draft -> {
+                draft.single().set(token, ttl);
+                return true;
+              });
+    }
+
+    network.advance(ttl.minusMillis(10));
+    assertEquals(Reply.of(3), run(other, "EXISTS a b c"));
+    network.advance(Duration.ofSeconds(1));
+    assertEquals(Reply.of(0), run(other, "EXISTS a b c"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {80, 6_000})
+  void anUpdateDoesNotStoreATimeFromBeforeAPauseOfItsClient(int pauseMillis) {
+    try (WcnClient paused = SkewedClients.paused(network)) {
+      Records records = paused.privateNamespace(key);
+      boolean _ = records.key("other").read(draft -> draft.single().exists());
+      network.advance(Duration.ofMillis(pauseMillis));
 
       long stored =
           records

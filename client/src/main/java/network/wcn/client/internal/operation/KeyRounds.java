@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import network.wcn.client.OperationException;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.Futures;
@@ -46,12 +47,12 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
       return CompletableFuture.completedFuture(Optional.empty());
     }
     return writeGuess(operations, write)
-        .thenApply(result -> onGuessResult(operations, result))
+        .thenApply(Supplier::get)
         .thenApply(KeyRounds::outcomeOfGuess);
   }
 
-  private UpdateEffect onGuessResult(NamespaceOperations operations, GuessResult result) {
-    return updater.onGuessResult(result, operations.now().nanos());
+  private Supplier<UpdateEffect> notApplied(NamespaceOperations operations, GuessResult result) {
+    return () -> updater.onGuessResult(result, operations.now().nanos());
   }
 
   /** An empty result runs the update again, so it must mean that nothing was applied. */
@@ -71,7 +72,7 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
     while (true) {
       switch (next) {
         case UpdateEffect.WriteGuess write ->
-            next = onGuessResult(operations, Futures.await(writeGuess(operations, write)));
+            next = Futures.await(writeGuess(operations, write)).get();
         case UpdateEffect.MustRead() -> next = updater.load(steps, queues.ticker().nanos());
         case UpdateEffect.ReadNearest(Wanted wanted) -> next = readNearest(operations, wanted);
         case UpdateEffect.Load(KeyLoad load) -> next = load(operations, load);
@@ -92,23 +93,25 @@ final class KeyRounds implements SerialQueues.Rounds<KeyRounds.Queued, DraftRun.
     updater.onFailure();
   }
 
-  /** Never blocks. */
-  private CompletableFuture<GuessResult> writeGuess(
+  /** Completes with the event for the updater, which is not thread-safe. Never blocks. */
+  private CompletableFuture<Supplier<UpdateEffect>> writeGuess(
       NamespaceOperations operations, UpdateEffect.WriteGuess write) {
     if (operations.clock().mayBlock()) {
       // The request's ID needs a version, which would wait for a sample of the nodes' time.
-      return CompletableFuture.completedFuture(GuessResult.NOT_SENT);
+      return CompletableFuture.completedFuture(notApplied(operations, GuessResult.NOT_SENT));
     }
     return operations
         .sender()
         .decide(write.request(nextId(operations)))
         .handle((written, failure) -> {
           if (failure == null) {
-            return written.isPresent() ? GuessResult.APPLIED : GuessResult.CONFLICT;
+            return written.isPresent()
+                ? () -> updater.onGuessApplied(written.get())
+                : notApplied(operations, GuessResult.CONFLICT);
           }
           Throwable cause = Futures.unwrap(failure);
           if (Failures.mayBeLackOfSpace(cause)) {
-            return GuessResult.REFUSED;
+            return notApplied(operations, GuessResult.REFUSED);
           }
           throw new CompletionException(cause);
         });

@@ -207,24 +207,24 @@ public final class OperationSender {
         });
   }
 
-  /** Runs a compare-and-set, and returns the new version, or empty on a conflict; blocks. */
-  public Optional<RecordVersion> decide(Operation.CompareAndSet request) {
-    Optional<RecordVersion> written =
+  /** Runs a compare-and-set, and returns its answer, or empty on a conflict; blocks. */
+  public Optional<Answer.Decided> decide(Operation.CompareAndSet request) {
+    Optional<Answer.Decided> written =
         Futures.await(
             decide(request, new UnknownOutcomes.OfRecord(request.recordKey(), request.id())));
-    written.ifPresent(version -> clock.expirations().onWrite(request.write(), version));
+    written.ifPresent(applied -> clock.expirations().onWrite(request.write(), applied.version()));
     return written;
   }
 
-  /** Starts an atomic update of a key. Completes with the new version, or empty on a conflict. */
-  CompletableFuture<Optional<RecordVersion>> decide(Operation.UpdateKey request) {
+  /** Starts an atomic update of a key. Completes with its answer, or empty on a conflict. */
+  CompletableFuture<Optional<Answer.Decided>> decide(Operation.UpdateKey request) {
     return decide(request, new UnknownOutcomes.OfKey(request.selection().key(), request.id()));
   }
 
-  private CompletableFuture<Optional<RecordVersion>> decide(
+  private CompletableFuture<Optional<Answer.Decided>> decide(
       Operation request, UnknownOutcomes.Request ifUnknown) {
     return run(() -> request)
-        .thenApply(answer -> versionIn((Answer.Decided) answer))
+        .thenApply(answer -> ifApplied((Answer.Decided) answer))
         .whenComplete((unused, failure) -> {
           if (failure != null
               && Futures.unwrap(failure) instanceof OperationException e
@@ -234,9 +234,9 @@ public final class OperationSender {
         });
   }
 
-  private static Optional<RecordVersion> versionIn(Answer.Decided decided) {
+  private static Optional<Answer.Decided> ifApplied(Answer.Decided decided) {
     return switch (decided.outcome()) {
-      case APPLIED -> Optional.of(decided.version());
+      case APPLIED -> Optional.of(decided);
       case CONFLICT -> Optional.empty();
       case UNKNOWN ->
           throw Failures.unknownOutcome(

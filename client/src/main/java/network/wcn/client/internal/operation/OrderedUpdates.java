@@ -13,12 +13,12 @@ import network.wcn.domain.client.update.CombinedSteps;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.MapKey;
-import network.wcn.domain.record.RecordVersion;
 
 /**
  * Sends updates of different keys without waiting for each. A network's only replica applies each
@@ -62,7 +62,7 @@ public final class OrderedUpdates {
 
   private List<Optional<OperationException>> send(List<Update> updates) {
     List<CompletableFuture<DraftRun>> runs = updates.stream().map(this::prepare).toList();
-    List<CompletableFuture<Optional<RecordVersion>>> sent = new ArrayList<>();
+    List<CompletableFuture<Optional<Answer.Decided>>> sent = new ArrayList<>();
     Optional<KeyCondition.Earlier> previous = Optional.empty();
     for (CompletableFuture<DraftRun> prepared : runs) {
       Optional<DraftRun> run =
@@ -117,9 +117,9 @@ public final class OrderedUpdates {
 
   /** An update whose outcome is unknown was applied if a later one was. */
   private static List<Optional<OperationException>> resultsOf(
-      List<CompletableFuture<Optional<RecordVersion>>> sent) {
+      List<CompletableFuture<Optional<Answer.Decided>>> sent) {
     List<Optional<OperationException>> results = new ArrayList<>();
-    for (CompletableFuture<Optional<RecordVersion>> each : sent) {
+    for (CompletableFuture<Optional<Answer.Decided>> each : sent) {
       try {
         if (Futures.await(each).isEmpty()) {
           break;

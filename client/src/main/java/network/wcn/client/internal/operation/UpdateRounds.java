@@ -135,7 +135,7 @@ public final class UpdateRounds {
     }
     RequestId id = requestId.get();
     Turn ownTurn = claimed.orElseGet(() -> new Turn(id.time(), 0));
-    Optional<RecordVersion> written =
+    Optional<Answer.Decided> written =
         operations
             .sender()
             .decide(
@@ -144,7 +144,8 @@ public final class UpdateRounds {
                     condition,
                     id.random(),
                     ownTurn,
-                    guesses.acknowledgedId(key)));
+                    guesses.acknowledgedId(key),
+                    update.ttls()));
     if (written.isEmpty()) {
       // Finding that the key is in use is a wrong guess, not a lost race.
       turn =

@@ -6,8 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.map.MapHeader;
+import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.KeySelection;
@@ -44,8 +47,12 @@ public final class KeyDraft {
   private final Duration maxTtl;
   private final MapDraft map;
   private final Map<Bytes, KeyChange.Edit> fieldEdits = new LinkedHashMap<>();
+  private final CountedTtls.Collector ttls = new CountedTtls.Collector();
   private Optional<KeyChange.Edit> singleEdit = Optional.empty();
   private long fieldValueBytes;
+
+  /** Whether a function has learned the time left of an expiration that it has not counted. */
+  private boolean hasToldTimeLeft;
 
   /** Whether a function has asked for any part of the key. */
   private boolean isUsed;
@@ -58,7 +65,18 @@ public final class KeyDraft {
    *
    * @param after the predicted state of the key once the update is applied
    */
-  public record Result(KeyCondition condition, KeyChange change, LoadedKey after) {}
+  public record Result(KeyCondition condition, KeyChange change, LoadedKey after) {
+    /** Returns {@link #after} with the expirations that the replicas have given to its TTLs. */
+    public LoadedKey after(Answer.Decided applied) {
+      return applied.countedFromMillis() == 0
+          ? after
+          : new LoadedKey(
+              after.selection(),
+              change.ttls().countFrom(applied.countedFromMillis(), after.snapshot()),
+              after.isConverted(),
+              after.isGuess());
+    }
+  }
 
   /** Creates a draft without changes. {@code maxTtl} is the network's maximum TTL. */
   public KeyDraft(LoadedKey loaded, ValueCodec codec, Duration maxTtl) {
@@ -73,9 +91,45 @@ public final class KeyDraft {
     this.map = new MapDraft(this);
   }
 
-  /** Returns the time of the network, which is fixed for this draft. */
+  /** Returns the time of the network, which is fixed for this draft. The update needs a read. */
   public long nowUnixMillis() {
+    reads.requireRead();
     return reads.unixMillis();
+  }
+
+  /**
+   * Like {@link #nowUnixMillis}, but needs no read, and may be off by {@link
+   * KeyCondition#MAX_ESTIMATE_AGE_MILLIS}.
+   */
+  public long roughUnixMillis() {
+    return reads.unixMillis();
+  }
+
+  /**
+   * Returns whether {@code expiration} has passed. If an estimate cannot tell, this needs a read.
+   */
+  public boolean isPast(Expiration expiration) {
+    long agoMillis = roughUnixMillis() - expiration.unixMillis();
+    return agoMillis > KeyCondition.MAX_ESTIMATE_AGE_MILLIS
+        || (agoMillis >= 0 && expiration.unixMillis() <= nowUnixMillis());
+  }
+
+  /** Returns the milliseconds until {@code end}, by {@link #roughUnixMillis}. */
+  public long millisUntil(Expiration end) {
+    hasToldTimeLeft |= !ttls.has(end);
+    return end.unixMillis() - roughUnixMillis();
+  }
+
+  /**
+   * Returns {@code end}, which the caller has counted from {@link #roughUnixMillis}. If this draft
+   * rests on a guess, the replicas count the TTL again from their time.
+   */
+  public Expiration asTtl(Expiration end) {
+    return asTtl(end, end.unixMillis() - roughUnixMillis());
+  }
+
+  private Expiration asTtl(Expiration end, long ttlMillis) {
+    return reads.isGuess() ? ttls.add(end, ttlMillis) : end;
   }
 
   /** Returns the single record with this key, which is not part of the map. */
@@ -149,7 +203,8 @@ public final class KeyDraft {
   }
 
   Expiration expirationAfter(Duration ttl) {
-    return new TimeToLive(ttl, maxTtl).expirationFrom(nowUnixMillis() * 1_000);
+    TimeToLive checked = new TimeToLive(ttl, maxTtl);
+    return asTtl(checked.expirationFrom(roughUnixMillis() * 1_000), checked.millis());
   }
 
   /**
@@ -159,7 +214,8 @@ public final class KeyDraft {
    * does {@link Expiration#NEVER}, because nobody has asked for such a record to expire.
    */
   Expiration withinMaxTtl(Expiration wanted, Optional<Expiration> old) {
-    Expiration maxExpiration = expirationAfter(maxTtl);
+    Expiration maxExpiration =
+        new TimeToLive(maxTtl, maxTtl).expirationFrom(roughUnixMillis() * 1_000);
     if (wanted.unixSeconds() <= maxExpiration.unixSeconds() + 1) {
       return wanted;
     }
@@ -178,7 +234,7 @@ public final class KeyDraft {
   Expiration withDefaultTtl(Expiration wanted) {
     return wanted.equals(Expiration.NEVER)
         ? new TtlPolicy(maxTtl, maxTtl, /* shortensTtls= */ false)
-            .defaultExpiration(nowUnixMillis())
+            .defaultExpiration(roughUnixMillis())
         : wanted;
   }
 
@@ -218,7 +274,17 @@ public final class KeyDraft {
    * the function had all the data that it needed.
    */
   public Optional<Wanted> missing() {
-    return reads.missing();
+    return reads.missing().or(() -> Optional.of(Wanted.VERSIONS).filter(unused -> hasTwoTimes()));
+  }
+
+  /** Time stands still in a step, so it cannot use both an estimate and the replicas' time. */
+  private boolean hasTwoTimes() {
+    if (!hasToldTimeLeft || !reads.isGuess()) {
+      return false;
+    }
+    return Stream.concat(singleEdit.stream(), fieldEdits.values().stream())
+            .anyMatch(edit -> edit.newExpiration().filter(ttls::has).isPresent())
+        || map.headerEdit().filter(edit -> ttls.has(edit.expiration())).isPresent();
   }
 
   /** Returns the parts of the key that update functions have read, as a hint for the next read. */
@@ -258,8 +324,7 @@ public final class KeyDraft {
   }
 
   private static boolean lacksTtl(KeyChange.Edit edit) {
-    return (edit instanceof KeyChange.Put put && !put.expiration().isExplicit())
-        || (edit instanceof KeyChange.Expire change && !change.expiration().isExplicit());
+    return edit.newExpiration().filter(end -> !end.isExplicit()).isPresent();
   }
 
   /**
@@ -293,7 +358,7 @@ public final class KeyDraft {
       edits.add(Optional.ofNullable(fieldEdits.get(name)));
     }
     Optional<KeyChange.HeaderEdit> header = map.headerEdit();
-    KeyChange change = new KeyChange(edits, header, replacesKey());
+    KeyChange change = new KeyChange(edits, header, replacesKey(), ttls.toTtls());
     return new Result(
         reads.isGuess() ? condition.withEstimatedTime() : condition,
         change,

@@ -234,7 +234,7 @@ public final class MapDraft {
       MapHeader stored = reads.header();
       boolean hasTypeOrTtl =
           (stored.type().needsHeader() || stored.expiration().isExplicit())
-              && !stored.hasExpired(draft.nowUnixMillis())
+              && !stored.hasExpired(draft.roughUnixMillis())
               && exists();
       headerState =
           Optional.of(
@@ -299,7 +299,7 @@ public final class MapDraft {
    * @param expiration one that is not {@linkplain Expiration#isExplicit explicit} removes the TTL
    */
   public void expire(Expiration expiration) {
-    if (expiration.unixMillis() <= draft.nowUnixMillis()) {
+    if (draft.isPast(expiration)) {
       delete();
       return;
     }

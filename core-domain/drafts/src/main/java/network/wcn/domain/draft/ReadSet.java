@@ -120,10 +120,15 @@ final class ReadSet {
    * predicted instead of read.
    */
   void useVersions() {
+    requireRead();
+    usesVersions = true;
+  }
+
+  /** Throws {@link NotLoadedException} unless the state and its time come from a quorum. */
+  void requireRead() {
     if (loaded.isGuess()) {
       throw notLoaded(Wanted.VERSIONS);
     }
-    usesVersions = true;
   }
 
   /**

@@ -105,7 +105,7 @@ public final class RecordDraft {
   }
 
   private void write(Expiration wanted, Function<Expiration, KeyChange.Edit> edit) {
-    if (wanted.unixMillis() <= draft.nowUnixMillis()) {
+    if (draft.isPast(wanted)) {
       delete();
       return;
     }

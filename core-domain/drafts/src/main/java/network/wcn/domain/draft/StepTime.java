@@ -4,11 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import network.wcn.domain.Bytes;
-import network.wcn.domain.operation.KeyCondition;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordKey;
 
@@ -20,8 +18,7 @@ import network.wcn.domain.record.RecordKey;
  * same key, fields and branches. The exception is a step that was <em>overtaken</em>: a record has
  * changed since it took its time, or an earlier step on its draft has a later time. It takes a new
  * time, because it could otherwise find a stored time that is later than its own. Changes are found
- * by comparing values, since a guess has no versions, and a version is not the time of its write. A
- * step also takes a new time if the old one came from an estimate that has proved wrong.
+ * by comparing values, since a version is not the time of its write.
  *
  * <p>Each {@code clock} returns microseconds since the Unix epoch, and more with each call.
  */
@@ -40,9 +37,6 @@ public final class StepTime {
 
   private int takenCount;
   private long unixMicros;
-
-  /** The time of the draft on which the time was taken, if that was a guess. */
-  private OptionalLong estimateMillis = OptionalLong.empty();
 
   /** Returns the time of a run that has no key yet. */
   public long withoutKey(LongSupplier clock) {
@@ -65,20 +59,10 @@ public final class StepTime {
 
   /** Returns the time of a run on {@code draft}. Later steps on that draft get later times. */
   public long on(KeyDraft draft, LongSupplier clock) {
+    draft.reads.requireRead();
     long earliest = draft.lastStepUnixMicros + 1;
-    boolean wasEstimateWrong =
-        estimateMillis.isPresent()
-            && Math.abs(draft.nowUnixMillis() - estimateMillis.getAsLong())
-                > KeyCondition.MAX_ESTIMATE_AGE_MILLIS;
-    int takenBefore = takenCount;
     observe(
-        draft.reads.peekAll(),
-        unixMicros < earliest || wasEstimateWrong,
-        () -> Math.max(earliest, clock.getAsLong()));
-    if (takenCount > takenBefore) {
-      estimateMillis =
-          draft.reads.isGuess() ? OptionalLong.of(draft.nowUnixMillis()) : OptionalLong.empty();
-    }
+        draft.reads.peekAll(), unixMicros < earliest, () -> Math.max(earliest, clock.getAsLong()));
     if (draft.reads.isWholeMapKnown()) {
       closedKeys.add(draft.reads.key().key());
     }

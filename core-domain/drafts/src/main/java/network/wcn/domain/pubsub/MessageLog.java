@@ -93,7 +93,7 @@ public final class MessageLog {
    * so it repeats no number of a deleted one.
    */
   public static Head head(KeyDraft draft) {
-    long now = draft.nowUnixMillis();
+    long now = draft.roughUnixMillis();
     Head stored = draft.single().value().map(Head::decode).orElse(new Head(now * 1_000, List.of()));
     return new Head(
         stored.lastBatch,
@@ -136,7 +136,7 @@ public final class MessageLog {
         out.putInt(count);
       });
       field.set(Bytes.wrap(out.array()), LEASE);
-      gateways.add(new Listing(gateway, revision, draft.nowUnixMillis() + LEASE.toMillis()));
+      gateways.add(new Listing(gateway, revision, draft.roughUnixMillis() + LEASE.toMillis()));
     }
     Head after = new Head(before.lastBatch, gateways);
     after.storeIn(draft);

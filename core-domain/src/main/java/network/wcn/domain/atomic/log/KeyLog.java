@@ -261,10 +261,11 @@ public record KeyLog(
   }
 
   /** Returns the proposal in which this log's writes are those of the request {@code id}. */
-  KeyStep.Proposal applied(UpdateId id, Turn ofRequest, RecordVersion written) {
-    Outcome outcome = new Outcome(id, written);
+  KeyStep.Proposal applied(
+      UpdateId id, Turn ofRequest, RecordVersion written, long countedFromMillis) {
     return new KeyStep.Proposal(
-        withTurn(turn.filter(ofRequest::precedes)).withOutcome(outcome), outcome.answer());
+        withTurn(turn.filter(ofRequest::precedes)).withOutcome(new Outcome(id, written)),
+        new Answer.Decided(Answer.Decided.Outcome.APPLIED, written, countedFromMillis));
   }
 
   /** Returns the log after a request was not applied. */

@@ -3,6 +3,7 @@ package network.wcn.domain.atomic.log;
 import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.map.MapState;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.KeyView;
@@ -47,6 +48,11 @@ public record KeyState(
 
   public long nowMillis() {
     return time.nowMillis();
+  }
+
+  /** Returns the time from which {@code ttls} count, or 0 if there are none. */
+  long startOf(CountedTtls ttls) {
+    return ttls.isEmpty() ? 0 : time.reachedMillis();
   }
 
   /** Returns the map's state. If its TTL has passed, the step makes that final. */

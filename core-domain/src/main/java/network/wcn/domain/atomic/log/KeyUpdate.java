@@ -43,9 +43,9 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
   }
 
   /** A replacement deletes the map that it finds, and not the one that its client has assumed. */
-  private Optional<KeyChange.HeaderEdit> headerEdit(KeyState state) {
-    if (!request.change().replacesKey()) {
-      return request.change().header();
+  private static Optional<KeyChange.HeaderEdit> headerEdit(KeyChange change, KeyState state) {
+    if (!change.replacesKey()) {
+      return change.header();
     }
     KeyView view = state.view();
     boolean hasNoMap =
@@ -90,7 +90,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
   }
 
   private Optional<FieldFilter> filterForChange(KeyState state) {
-    Optional<KeyChange.HeaderEdit> edit = headerEdit(state);
+    Optional<KeyChange.HeaderEdit> edit = headerEdit(request.change(), state);
     if (edit.filter(KeyChange.HeaderEdit::clearsFields).isPresent()) {
       return Optional.of(new FieldFilter.All());
     }
@@ -111,7 +111,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
         .map()
         .ttl()
         .filter(ttl ->
-            headerEdit(state)
+            headerEdit(request.change(), state)
                 .map(edit ->
                     ttl.expiration().isDefault()
                         && !edit.clearsFields()
@@ -129,8 +129,10 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
     if (found.isPresent() && InheritedExpirations.remove(found.get(), state.map(), writes)) {
       return new Proposal(writes.toLog(), Optional.empty());
     }
-    editHeader(state, found, writes);
-    List<Optional<KeyChange.Edit>> edits = request.change().named();
+    long start = state.startOf(request.change().ttls());
+    KeyChange change = request.change().countedFrom(start);
+    editHeader(headerEdit(change, state), state, found, writes);
+    List<Optional<KeyChange.Edit>> edits = change.named();
     for (int i = 0; i < edits.size(); i++) {
       if (edits.get(i).isPresent()) {
         writes.edit(i, edits.get(i).get());
@@ -139,11 +141,17 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
     KeyLog log = writes.toLog();
     // An update that writes nothing needs a version too, because none stands for a conflict.
     return log.applied(
-        request.id(), request.turn(), log.latest().isNone() ? state.earliest() : log.latest());
+        request.id(),
+        request.turn(),
+        log.latest().isNone() ? state.earliest() : log.latest(),
+        start);
   }
 
-  private void editHeader(KeyState state, Optional<ScannedFields> found, KeyWrites writes) {
-    Optional<KeyChange.HeaderEdit> edit = headerEdit(state);
+  private void editHeader(
+      Optional<KeyChange.HeaderEdit> edit,
+      KeyState state,
+      Optional<ScannedFields> found,
+      KeyWrites writes) {
     if (edit.isEmpty() && found.isEmpty()) {
       return;
     }
@@ -214,7 +222,7 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
   }
 
   /**
-   * The request's TTLs count from the time that it has assumed. A time that it has read may be old,
+   * The request may have answered with the time left of a TTL. A time that it has read may be old,
    * because the command had begun by then.
    */
   private boolean isAssumedTimeNear(KeyTime time) {

@@ -97,7 +97,9 @@ public record Overwrite(Operation.Write write) implements KeyStep {
       return new Proposal(writes.toLog(), Answer.Decided.CONFLICT);
     }
     RecordVersion written = writes.edit(selection.fields().size(), RecordUpdate.editOf(write));
-    return writes.toLog().applied(id, new Turn(write.version(), 0), written);
+    return writes
+        .toLog()
+        .applied(id, new Turn(write.version(), 0), written, /* countedFromMillis= */ 0);
   }
 
   /**

@@ -77,8 +77,11 @@ public record RecordUpdate(Operation.CompareAndSet request) implements KeyStep {
     KeyWrites writes = new KeyWrites(selection, state);
     Optional<LiveRecord> live = state.view().snapshotAt(state.nowMillis()).named().getLast();
     if (holds(live, state.view(), selection)) {
-      RecordVersion written = writes.edit(selection.fields().size(), editOf(request.write()));
-      return withoutAcknowledged(writes.toLog()).applied(id, request.turn(), written);
+      long start = state.startOf(request.ttls());
+      RecordVersion written =
+          writes.edit(
+              selection.fields().size(), request.ttls().countFrom(start, editOf(request.write())));
+      return withoutAcknowledged(writes.toLog()).applied(id, request.turn(), written, start);
     }
     KeyLog log = withoutAcknowledged(writes.toLog());
     RecordVersion expected = request.condition().version();

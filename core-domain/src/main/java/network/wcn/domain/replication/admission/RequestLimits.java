@@ -3,6 +3,7 @@ package network.wcn.domain.replication.admission;
 import java.time.Duration;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.CountedTtls;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
@@ -127,19 +128,27 @@ public record RequestLimits(
       case Operation.ReadWatched unused -> Optional.empty();
       case Operation.ReadKey unused -> Optional.empty();
       case Operation.CompareAndSet conditional ->
-          forCompareAndSet().check(conditional.write(), nowUnixSeconds);
+          forCompareAndSet()
+              .check(conditional.write(), nowUnixSeconds)
+              .or(() -> check(conditional.write().version(), conditional.ttls(), nowUnixSeconds));
       case Operation.UpdateKey update ->
           forCompareAndSet()
               .check(
                   update.id().time(),
                   update.change().latestExpiration().orElse(new Expiration(0)),
-                  nowUnixSeconds);
+                  nowUnixSeconds)
+              .or(() -> check(update.id().time(), update.change().ttls(), nowUnixSeconds));
       case Operation.Batch batch ->
           batch.parts().stream().flatMap(part -> check(part, nowUnixSeconds).stream()).findFirst();
       case Operation.Set set -> check(set.version(), set.expiration(), nowUnixSeconds);
       case Operation.SetExp setExp -> check(setExp.version(), setExp.expiration(), nowUnixSeconds);
       case Operation.Del del -> check(del.version(), nowUnixSeconds);
     };
+  }
+
+  private Optional<Refusal> check(RecordVersion time, CountedTtls ttls, long nowUnixSeconds) {
+    return ttls.latestFrom(nowUnixSeconds * 1_000)
+        .flatMap(latest -> forCompareAndSet().check(time, latest, nowUnixSeconds));
   }
 
   private RequestLimits forCompareAndSet() {

@@ -2,11 +2,12 @@ package network.wcn.simulator.command;
 
 import java.lang.reflect.Constructor;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import network.wcn.client.Records;
 import network.wcn.client.internal.Failures;
 import network.wcn.client.internal.operation.NamespaceOperations;
@@ -93,35 +94,45 @@ final class Application implements NetworkTime {
   }
 
   /**
+   * The times that the commands on a key have used, in milliseconds.
+   *
+   * @param readings each Unix time from which a client may have counted a TTL
+   * @param ttls each TTL that was left to the replicas to count
+   */
+  record TimeLog(List<Long> readings, List<Long> ttls) {
+    TimeLog() {
+      this(new ArrayList<>(), new ArrayList<>());
+    }
+  }
+
+  /**
    * Opens a namespace of the network.
    *
-   * @param onReading is told each time from which a command's TTLs may count, in Unix milliseconds
+   * @param times takes the times that commands use
    */
-  Gateway open(Namespace namespace, LongConsumer onReading) {
+  Gateway open(Namespace namespace, TimeLog times) {
     return open(
         namespace,
-        onReading,
+        times,
         operation -> send(operation, /* isGuess= */ false),
         operation -> send(operation, /* isGuess= */ NearestRead.appliesTo(operation)));
   }
 
   /** Like the other overload, but {@code network} answers the operations. */
   Gateway open(
-      Namespace namespace,
-      LongConsumer onReading,
-      Function<Operation, CompletableFuture<Answer>> network) {
-    return open(namespace, onReading, network, network);
+      Namespace namespace, TimeLog times, Function<Operation, CompletableFuture<Answer>> network) {
+    return open(namespace, times, network, network);
   }
 
   private Gateway open(
       Namespace namespace,
-      LongConsumer onReading,
+      TimeLog times,
       Function<Operation, CompletableFuture<Answer>> network,
       Function<Operation, CompletableFuture<Answer>> nearest) {
     OperationRunner runner =
         new OperationRunner(
-            observed(network, onReading),
-            observed(nearest, onReading),
+            observed(network, times),
+            observed(nearest, times),
             world.conditions.thresholds().callsInFlight(),
             Optional.of(updates),
             /* takesBatches= */ false);
@@ -130,23 +141,24 @@ final class Application implements NetworkTime {
             new NamespaceOperations(
                 runner, writeClock, namespace, Optional.empty(), Optional.empty())),
         () -> {
-          onReading.accept(unixMillis());
+          times.readings().add(unixMillis());
           return unixMillis();
         },
         defaultTtl);
   }
 
   private static Function<Operation, CompletableFuture<Answer>> observed(
-      Function<Operation, CompletableFuture<Answer>> network, LongConsumer onReading) {
+      Function<Operation, CompletableFuture<Answer>> network, TimeLog times) {
     return operation -> {
       if (operation instanceof Operation.UpdateKey update) {
-        onReading.accept(update.condition().unixMillis());
+        times.readings().add(update.condition().unixMillis());
+        times.ttls().addAll(update.change().ttls().millisByEnd().values());
       }
       return network
           .apply(operation)
           .thenApply(answer -> {
             if (answer instanceof Answer.Snapshot(var snapshot)) {
-              onReading.accept(snapshot.unixMillis());
+              times.readings().add(snapshot.unixMillis());
             }
             return answer;
           });

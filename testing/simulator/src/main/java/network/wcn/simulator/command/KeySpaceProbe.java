@@ -56,7 +56,7 @@ final class KeySpaceProbe {
   void write(Application application) {
     Reply reply =
         application
-            .open(SimulatedChain.OF_KEY_SPACE, _ -> {})
+            .open(SimulatedChain.OF_KEY_SPACE, new Application.TimeLog())
             .connect()
             .send(List.of("SET", Generator.KEY, "value"));
     SimulationException.require(

@@ -7,9 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.simulator.run.Guarantee;
 import network.wcn.simulator.run.SimulationException;
 import network.wcn.simulator.spec.Call;
@@ -45,7 +47,7 @@ final class TestedKey {
   final KeyUse use;
   private final World world;
   private final Map<Application, Gateway> gateways = new HashMap<>();
-  private final List<Long> clockReadings = new ArrayList<>();
+  private final Application.TimeLog times = new Application.TimeLog();
   private final List<Attempt> history = new ArrayList<>();
   private final List<Attempt> unknown = new ArrayList<>();
 
@@ -64,11 +66,13 @@ final class TestedKey {
     final Guarantee guarantee;
     final int begin = position++;
     final long beginNanos = world.nowNanos();
-    final int firstReading = clockReadings.size();
+    final int firstReading = times.readings().size();
+    final int firstTtl = times.ttls().size();
     final long earliestMillis;
     final boolean mayCapFieldTtls;
     Optional<List<String>> replies = Optional.empty();
     List<Long> readings = List.of();
+    List<Long> ttls = List.of();
     int end = Integer.MAX_VALUE;
     int failedAt;
     long latestMillis;
@@ -93,7 +97,15 @@ final class TestedKey {
       latestMillis =
           Math.max(unixMillis() + skewMillis(), isAtomic() ? 0 : application.unixMillis())
               + extraMillis;
-      readings = clockReadings.stream().skip(firstReading).distinct().toList();
+      readings = times.readings().stream().skip(firstReading).distinct().toList();
+      ttls = times.ttls().stream().skip(firstTtl).distinct().toList();
+    }
+
+    /** Returns the times during this call from which the replicas may have counted its TTLs. */
+    Stream<Long> timesOfReplicas() {
+      long lastMillis = latestMillis + ReplicaClocks.SKEW_MILLIS;
+      return ttls.stream()
+          .flatMap(ttl -> world.expirations.startsOf(namespace, ttl, earliestMillis, lastMillis));
     }
 
     Call call() {
@@ -105,7 +117,9 @@ final class TestedKey {
           end,
           earliestMillis,
           latestMillis,
-          readings.isEmpty() ? List.of(earliestMillis) : readings,
+          readings.isEmpty()
+              ? List.of(earliestMillis)
+              : Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList(),
           mayCapFieldTtls);
     }
   }
@@ -118,13 +132,12 @@ final class TestedKey {
   }
 
   Gateway gatewayOf(Application application) {
-    return gateways.computeIfAbsent(
-        application, _ -> application.open(namespace, clockReadings::add));
+    return gateways.computeIfAbsent(application, _ -> application.open(namespace, times));
   }
 
   /** Returns a gateway whose operations {@code copy} answers instead of the network. */
   Gateway gatewayOn(Application application, Function<Operation, CompletableFuture<Answer>> copy) {
-    return application.open(namespace, clockReadings::add, copy);
+    return application.open(namespace, times, copy);
   }
 
   boolean isUsed() {

@@ -54,7 +54,7 @@ final class WatchProbe {
     this.random = world.splitConditionRandom();
     Application writer = new Application("writer", world, threads, 0, random.split());
     writer.onNativeMode();
-    this.records = writer.open(NAMESPACE, _ -> {}).records;
+    this.records = writer.open(NAMESPACE, new Application.TimeLog()).records;
     // While clocks jump, plain writes need not take effect in their order.
     this.keys =
         List.of(

@@ -108,7 +108,7 @@ final class CompareAndSetHistory {
     Request request = new Request(write, condition, current, clocks.unixSeconds());
     requests.add(request);
     return answer -> {
-      if (!(answer instanceof Answer.Decided(var outcome, RecordVersion version))) {
+      if (!(answer instanceof Answer.Decided(var outcome, RecordVersion version, _))) {
         onApplied(request, write.version());
       } else if (outcome == Answer.Decided.Outcome.APPLIED) {
         onApplied(request, version);

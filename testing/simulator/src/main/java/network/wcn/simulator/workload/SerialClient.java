@@ -63,7 +63,7 @@ public final class SerialClient {
     ClientResult result = run(write);
     boolean isApplied =
         result instanceof ClientResult.Answered(Answer answer)
-            && !(answer instanceof Answer.Decided(var outcome, var _)
+            && !(answer instanceof Answer.Decided(var outcome, _, _)
                 && outcome != Answer.Decided.Outcome.APPLIED);
     if (isApplied) {
       record.onAcknowledged(next, world.clocks.unixSeconds(), world.nowNanos());

@@ -370,6 +370,7 @@ public final class SimulatedDatabase {
             : admission(store::read).verdictOn(key, record);
     if (verdict == DiskAdmission.Verdict.STORE) {
       store.write(key, record);
+      world.expirations.add(key, record);
     }
     return verdict != DiskAdmission.Verdict.REFUSE;
   }
@@ -391,6 +392,7 @@ public final class SimulatedDatabase {
           .forEach((key, incoming) -> {
             stored.add(key, incoming);
             store.write(key, incoming);
+            world.expirations.add(key, incoming);
           });
       waitingForSync.add(() -> guarded.answer.accept(result.response()));
     }

@@ -34,6 +34,7 @@ public final class World {
   public final List<SimulatedOperator> operators = new ArrayList<>();
   public final SimulatedChain chain;
   public final SimulatedQuota quota = new SimulatedQuota();
+  public final StoredExpirations expirations = new StoredExpirations();
   public final UntoldWrites untoldWrites = new UntoldWrites(this);
 
   /**

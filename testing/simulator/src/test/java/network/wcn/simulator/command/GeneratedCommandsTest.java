@@ -63,7 +63,7 @@ class GeneratedCommandsTest {
       key.check();
       answered.addAll(gateway.answeredCommands);
     }
-    Gateway any = application.open(SimulatedChain.NAMESPACES.getFirst(), _ -> {});
+    Gateway any = application.open(SimulatedChain.NAMESPACES.getFirst(), new Application.TimeLog());
     Replies.elements(any.connect().send(List.of("COMMAND", "LIST")))
         .forEach(name -> served.add(Replies.text(name).toUpperCase(Locale.ROOT)));
   }

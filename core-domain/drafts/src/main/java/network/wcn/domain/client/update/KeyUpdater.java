@@ -8,6 +8,7 @@ import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.MapKey;
@@ -26,8 +27,8 @@ import network.wcn.domain.record.RecordVersion;
  * state         event                           next state    effect
  * Idle          begin, a guess is changed       WritingGuess  WriteGuess
  * Idle          begin, otherwise                ReadDue       MustRead
- * WritingGuess  onGuessResult, applied          Idle          Finish
- * WritingGuess  onGuessResult, otherwise        ReadDue       MustRead
+ * WritingGuess  onGuessApplied                  Idle          Finish
+ * WritingGuess  onGuessResult                   ReadDue       MustRead
  * ReadDue       begin                           ReadDue       MustRead
  * ReadDue       load, it may still guess        Guessing      ReadNearest
  * Guessing      onNearestRead, it is changed    WritingGuess  WriteGuess
@@ -49,9 +50,8 @@ import network.wcn.domain.record.RecordVersion;
  * <p>An event in any other state throws {@link InvariantException}.
  */
 public final class KeyUpdater {
-  /** What became of a {@link UpdateEffect.WriteGuess}. */
+  /** Why a {@link UpdateEffect.WriteGuess} was not applied. */
   public enum GuessResult {
-    APPLIED,
     CONFLICT,
     /**
      * A quota or a full disk has refused the write. The guess may be wrong, and on the real state
@@ -169,13 +169,16 @@ public final class KeyUpdater {
     return write;
   }
 
-  /** Takes the result of {@link UpdateEffect.WriteGuess}. */
+  /** Reports that the {@link UpdateEffect.WriteGuess} was applied. */
+  public UpdateEffect onGuessApplied(Answer.Decided answer) {
+    WritingGuess writing = expect(WritingGuess.class);
+    writing.cached.ifPresent(guesses::onRightGuess);
+    return applied(writing.run, writing.write.update().after(answer));
+  }
+
+  /** Reports that the {@link UpdateEffect.WriteGuess} was not applied. */
   public UpdateEffect onGuessResult(GuessResult result, long nowNanos) {
     WritingGuess writing = expect(WritingGuess.class);
-    if (result == GuessResult.APPLIED) {
-      writing.cached.ifPresent(guesses::onRightGuess);
-      return applied(writing.run, writing.write.update());
-    }
     if (result != GuessResult.NOT_SENT) {
       writing.cached.ifPresent(guesses::onWrongGuess);
     }
@@ -253,7 +256,7 @@ public final class KeyUpdater {
   /** Reports that the {@link UpdateEffect.Write} was applied. */
   public UpdateEffect onApplied() {
     Writing writing = expect(Writing.class);
-    return applied(writing.loaded.run(), writing.update);
+    return applied(writing.loaded.run(), writing.update.after());
   }
 
   /** Reports that the condition of {@code sent}, the {@link UpdateEffect.Write}, did not hold. */
@@ -284,9 +287,9 @@ public final class KeyUpdater {
     return new UpdateEffect.MustRead();
   }
 
-  private UpdateEffect applied(DraftRun run, KeyDraft.Result update) {
+  private UpdateEffect applied(DraftRun run, LoadedKey after) {
     state = IDLE;
-    guesses.remember(key, update.after());
+    guesses.remember(key, after);
     return new UpdateEffect.Finish(run.outcomes());
   }
 

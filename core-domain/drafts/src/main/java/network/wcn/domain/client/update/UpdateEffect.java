@@ -11,7 +11,10 @@ import network.wcn.domain.operation.UpdateId;
 
 /** What a {@link KeyUpdater} wants its driver to do next. */
 public sealed interface UpdateEffect {
-  /** Send an update that was computed on a guess, and call {@link KeyUpdater#onGuessResult}. */
+  /**
+   * Send an update that was computed on a guess, and call {@link KeyUpdater#onGuessApplied} or
+   * {@link KeyUpdater#onGuessResult}.
+   */
   record WriteGuess(KeyDraft.Result update, Optional<Turn> turn) implements UpdateEffect {
     /** Returns the request to send; {@code id} must be new. */
     public Operation.UpdateKey request(UpdateId id) {

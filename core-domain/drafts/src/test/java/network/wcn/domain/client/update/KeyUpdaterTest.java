@@ -24,6 +24,7 @@ import network.wcn.domain.client.update.KeyUpdater.GuessResult;
 import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.Wanted;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.operation.UpdateId;
@@ -33,6 +34,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class KeyUpdaterTest {
+  private static final Answer.Decided APPLIED =
+      new Answer.Decided(Answer.Decided.Outcome.APPLIED, new RecordVersion(1));
   private static final UpdateEffect MUST_READ = new UpdateEffect.MustRead();
   private static final UpdateEffect.Finish SUCCESS =
       new UpdateEffect.Finish(List.of(new DraftRun.Outcome(Optional.empty())));
@@ -84,7 +87,7 @@ class KeyUpdaterTest {
     learnTheReplicasTime();
 
     assertInstanceOf(UpdateEffect.WriteGuess.class, updater.begin(LOCK, NOW));
-    assertEquals(SUCCESS, updater.onGuessResult(GuessResult.APPLIED, 0));
+    assertEquals(SUCCESS, updater.onGuessApplied(APPLIED));
   }
 
   @Test

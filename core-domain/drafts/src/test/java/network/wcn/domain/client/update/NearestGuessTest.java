@@ -27,6 +27,7 @@ import network.wcn.domain.draft.KeyTooLargeException;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.map.MapHeader;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
@@ -38,6 +39,8 @@ import org.junit.jupiter.api.Test;
 
 /** Updates a key that the client has not cached. */
 class NearestGuessTest {
+  private static final Answer.Decided APPLIED =
+      new Answer.Decided(Answer.Decided.Outcome.APPLIED, new RecordVersion(1));
   private final KeyGuesses guesses = new KeyGuesses(16);
   private final KeyUpdater updater = new KeyUpdater(KEY, guesses);
   private CombinedSteps steps = finalized(Wanted.NOTHING, SET_IF_ABSENT);
@@ -76,7 +79,7 @@ class NearestGuessTest {
   void aWriteNeedsNoQuorumRead() {
     writeOn(Examples::absent);
 
-    assertInstanceOf(UpdateEffect.Finish.class, updater.onGuessResult(GuessResult.APPLIED, 0));
+    assertInstanceOf(UpdateEffect.Finish.class, updater.onGuessApplied(APPLIED));
   }
 
   @Test
@@ -84,7 +87,7 @@ class NearestGuessTest {
     for (int field = 0; field < 2; field++) {
       steps = overwriting(field);
       writeOn(NearestGuessTest::withWantedFields);
-      updater.onGuessResult(GuessResult.APPLIED, 0);
+      updater.onGuessApplied(APPLIED);
     }
 
     var write = assertInstanceOf(UpdateEffect.WriteGuess.class, updater.begin(overwriting(0), NOW));

@@ -2,6 +2,7 @@ package network.wcn.domain.client.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
+import network.wcn.domain.draft.NotLoadedException;
 import network.wcn.domain.draft.StepTime;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
@@ -69,13 +71,15 @@ class StepTimeTest {
   }
 
   @Test
-  void aTimeFromAWrongEstimateIsNotKept() {
+  void aGuessGivesNoTime() {
     LoadedKey read =
         Examples.read(Wanted.SMALL_MAP, Optional.empty(), List.of(), /* isWholeMap= */ true);
     LoadedKey guess = read.guessAt(read.snapshot().unixMillis() - 6_000);
 
-    assertEquals(1, time.on(new KeyDraft(guess, ValueCodec.PLAIN, TimeToLive.MAX), clock));
-    assertEquals(2, time.on(new KeyDraft(read, ValueCodec.PLAIN, TimeToLive.MAX), clock));
+    assertThrows(
+        NotLoadedException.class,
+        () -> time.on(new KeyDraft(guess, ValueCodec.PLAIN, TimeToLive.MAX), clock));
+    assertEquals(1, time.on(new KeyDraft(read, ValueCodec.PLAIN, TimeToLive.MAX), clock));
   }
 
   @Test
