@@ -24,6 +24,7 @@ import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.reference.MajorityTally;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
@@ -320,9 +321,11 @@ public final class ShardCopy {
   }
 
   private boolean cannotHaveBeenLost(RecordHeader local) {
+    // A round compares only values that are a day old. The others were fetched within that day.
     boolean isConfirmedSinceLoss =
-        roundSeconds > lostUpTo.unixSeconds() + Retention.LEEWAY_SECONDS
-            && Retention.isDayOld(local, roundSeconds);
+        roundSeconds > lostUpTo.unixSeconds() + ReplicaClocks.SKEW_MILLIS / 1_000
+            && (Retention.isDayOld(local, roundSeconds)
+                || roundSeconds + Retention.TOMBSTONE_TTL_SECONDS <= nowUnixSeconds);
     return silentSource.isEmpty()
         && missingStatusCount <= 0
         && (local.valueVersion().isAfter(lostUpTo) || isConfirmedSinceLoss);

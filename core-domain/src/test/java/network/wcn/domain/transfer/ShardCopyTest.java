@@ -276,7 +276,7 @@ class ShardCopyTest {
     "100, 999, true,  a value that was written after the loss was deleted",
     "50,  60,  false, an earlier one may have been lost",
     "50,  40,  true,  unless a round has confirmed it since",
-    "70,  60,  false, which a round does only for values that are a day old",
+    "70,  60,  true,  also if the value was younger than a day at that round",
   })
   void afterAnAcceptedLossAValueIsRemovedOnlyIfAMajorityHasHadItSince(
       long lossHoursAgo, long roundHoursAgo, boolean isRemoved, String why) {
@@ -290,6 +290,18 @@ class ShardCopyTest {
         isRemoved,
         copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent(),
         why);
+  }
+
+  @Test
+  void aRoundConfirmsAYoungerValueOnlyADayLater() {
+    RepairReply own = statusWith(new Provenance(0, NOW, NOW - 20 * HOUR));
+    RepairReply source = statusWith(new Provenance(microsAgo(25), 0, 0));
+    ShardCopy copy = copy(Purpose.REFILL, 3);
+
+    var unused = copy.readStatuses(own, slot -> source);
+
+    assertEquals(
+        Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(30 * HOUR)));
   }
 
   @Test
