@@ -34,7 +34,8 @@ public final class InheritedTtls {
         named,
         snapshot.leading(),
         snapshot.isWholeMap(),
-        snapshot.stamp());
+        snapshot.stamp(),
+        snapshot.doubtMillis());
   }
 
   private static LiveRecord markedIn(LiveRecord field, MapHeader header) {

@@ -21,6 +21,7 @@ import network.wcn.domain.map.MapHeader;
  * @param isWholeMap whether the map has no live field besides {@code leading}
  * @param stamp a number that changes with every write or expiry of any record of the key; 0 unless
  *     it was asked for
+ * @param doubtMillis how far that moment may be ahead, because one replica's clock is
  */
 public record KeySnapshot(
     long unixMillis,
@@ -28,7 +29,8 @@ public record KeySnapshot(
     List<Optional<LiveRecord>> named,
     List<MapEntry> leading,
     boolean isWholeMap,
-    long stamp) {
+    long stamp,
+    int doubtMillis) {
   /** How long any delete shows in a stamp. Its tombstone may be old already when it arrives. */
   public static final Duration STAMP_MEMORY = Duration.ofMinutes(50);
 
@@ -43,11 +45,15 @@ public record KeySnapshot(
       List<Optional<LiveRecord>> named,
       List<MapEntry> leading,
       boolean isWholeMap) {
-    this(unixMillis, header, named, leading, isWholeMap, /* stamp= */ 0);
+    this(unixMillis, header, named, leading, isWholeMap, /* stamp= */ 0, /* doubtMillis= */ 0);
   }
 
   public KeySnapshot withStamp(long next) {
-    return new KeySnapshot(unixMillis, header, named, leading, isWholeMap, next);
+    return new KeySnapshot(unixMillis, header, named, leading, isWholeMap, next, doubtMillis);
+  }
+
+  public KeySnapshot withDoubt(int millis) {
+    return new KeySnapshot(unixMillis, header, named, leading, isWholeMap, stamp, millis);
   }
 
   /**

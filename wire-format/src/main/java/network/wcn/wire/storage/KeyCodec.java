@@ -151,8 +151,11 @@ final class KeyCodec {
     out.list(snapshot.named(), (to, record) -> to.option(record, KeyCodec::writeLive));
     out.list(snapshot.leading(), KeyCodec::writeEntry);
     out.bool(snapshot.isWholeMap());
-    if (snapshot.stamp() != 0) {
+    if (snapshot.stamp() != 0 || snapshot.doubtMillis() != 0) {
       out.u64(snapshot.stamp());
+    }
+    if (snapshot.doubtMillis() != 0) {
+      out.u16(snapshot.doubtMillis());
     }
   }
 
@@ -163,7 +166,8 @@ final class KeyCodec {
         boundedList(in, each -> each.option(KeyCodec::readLive)),
         boundedList(in, KeyCodec::readEntry),
         in.bool(),
-        in.remaining() == 0 ? 0 : in.u64());
+        in.remaining() == 0 ? 0 : in.u64(),
+        in.remaining() == 0 ? 0 : in.u16());
   }
 
   private static MapHeader readMapHeader(PostcardReader in) {

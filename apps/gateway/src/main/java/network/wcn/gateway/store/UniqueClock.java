@@ -10,9 +10,6 @@ final class UniqueClock {
   /** A larger step back is followed, because time would otherwise stand still for as long. */
   private static final long MAX_LEAD_MICROS = 1_000_000;
 
-  /** How old the replicas' time in a draft usually is, at most. */
-  private static final long MAX_DRAFT_AGE_MICROS = 50_000;
-
   private final InstantSource source;
   private final AtomicLong last = new AtomicLong();
 
@@ -24,12 +21,9 @@ final class UniqueClock {
     return next(sourceMicros());
   }
 
-  /** Takes the millisecond from the replicas if the source disagrees with them, as TTLs do. */
+  /** Takes the millisecond from the replicas, as TTLs do, and the microsecond from the source. */
   long nextUnixMicrosNear(long replicaUnixMillis) {
-    long own = sourceMicros();
-    long ofReplicas = replicaUnixMillis * 1_000;
-    boolean agrees = own >= ofReplicas && own <= ofReplicas + MAX_DRAFT_AGE_MICROS;
-    return next(agrees ? own : ofReplicas + own % 1_000);
+    return next(replicaUnixMillis * 1_000 + sourceMicros() % 1_000);
   }
 
   private long sourceMicros() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.client.InMemoryNetwork;
@@ -15,6 +16,7 @@ import network.wcn.client.SkewedClients;
 import network.wcn.client.WcnClient;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.KeyTooLargeException;
+import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.replication.admission.RequestLimits;
@@ -162,6 +164,55 @@ class TwoGatewaysTest {
     assertEquals(Reply.of(1), run(other, "EXISTS h"));
     network.advance(Duration.ofMillis(20));
     assertEquals(Reply.of(0), run(other, "EXISTS h"));
+  }
+
+  @Test
+  void aLockInAMapWhoseLastFieldHasExpiredOutlivesTheOldTtl() {
+    var _ = run(one, "HSET h a 1; EXPIRE h 20; HPEXPIRE h 50 FIELDS 1 a");
+    network.advance(Duration.ofSeconds(1));
+
+    var _ =
+        client
+            .privateNamespace(key)
+            .at("h", "lock")
+            .setIfAbsent(Bytes.utf8("a"), Duration.ofHours(1))
+            .orElseThrow();
+
+    network.advance(Duration.ofSeconds(20));
+    assertEquals(Reply.of(0), run(other, "HSETNX h lock b"));
+  }
+
+  @Test
+  void aLockInAMapWithOtherFieldsKeepsTheTtlOfTheMap() {
+    var _ = run(one, "HSET h a 1; EXPIRE h 20");
+
+    var _ =
+        client
+            .privateNamespace(key)
+            .at("h", "lock")
+            .setIfAbsent(Bytes.utf8("a"), Duration.ofHours(1))
+            .orElseThrow();
+
+    assertEquals(Reply.of(20), run(other, "TTL h"));
+  }
+
+  @Test
+  void aCompareAndSetThatWritesNothingAnswersFromAnAtomicRead() {
+    var _ = run(one, "SET lock a");
+    Consumer<Operation> releasesMeanwhile =
+        operation -> {
+          if (operation instanceof Operation.ReadKey) {
+            var _ = run(other, "DEL lock");
+          }
+        };
+
+    try (WcnClient late = SkewedClients.intercepted(network, releasesMeanwhile)) {
+      assertThat(
+              late.privateNamespace(key)
+                  .at("lock")
+                  .setIfAbsent(Bytes.utf8("b"), Duration.ofHours(1)))
+          .isPresent();
+    }
   }
 
   @Test

@@ -13,7 +13,7 @@ class UniqueClockTest {
     UniqueClock clock = new UniqueClock(() -> Instant.ofEpochMilli(5_000).plusNanos(7_000));
 
     assertThat(Stream.of(4_700, 4_990, 5_300).map(clock::nextUnixMicrosNear))
-        .containsExactly(4_700_007L, 5_000_007L, 5_300_007L);
+        .containsExactly(4_700_007L, 4_990_007L, 5_300_007L);
   }
 
   @Test

@@ -30,6 +30,7 @@ final class KeyLoader {
   private final KeyLoad load;
   private final KeyGuesses guesses;
   private final Ticker ticker;
+  private final TimeoutTimer timer;
   private final Deadline deadline;
   private int readCount;
 
@@ -39,6 +40,7 @@ final class KeyLoader {
     this.load = load;
     this.guesses = queues.keyGuesses();
     this.ticker = queues.ticker();
+    this.timer = queues.timer();
     this.deadline = queues.newDeadline();
   }
 
@@ -57,6 +59,7 @@ final class KeyLoader {
         case LoadEffect.ReadShared(Wanted wanted) ->
             next = read(() -> operations.sharedReads().read(key, wanted));
         case LoadEffect.Loaded loaded -> {
+          timer.await(loaded.run().doubtAboutTime());
           return loaded;
         }
         case LoadEffect.TooLarge(KeyTooLargeException cause) -> throw cause;

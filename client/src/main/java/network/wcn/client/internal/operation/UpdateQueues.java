@@ -40,6 +40,7 @@ public final class UpdateQueues {
   private final DraftLimits limits;
   private final Watches watches;
   private final Ticker ticker;
+  private final TimeoutTimer timer;
   private final Duration timeout;
 
   /** Creates the queues of a real client. */
@@ -77,6 +78,7 @@ public final class UpdateQueues {
     this.limits = limits;
     this.watches = new Watches(ticker);
     this.ticker = ticker;
+    this.timer = timer;
     this.timeout = timeout;
   }
 
@@ -94,6 +96,10 @@ public final class UpdateQueues {
 
   Ticker ticker() {
     return ticker;
+  }
+
+  TimeoutTimer timer() {
+    return timer;
   }
 
   Deadline newDeadline() {

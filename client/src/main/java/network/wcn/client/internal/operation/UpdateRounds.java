@@ -15,6 +15,7 @@ import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.client.CombinedUpdate.Applied;
 import network.wcn.domain.client.CombinedUpdate.Step;
 import network.wcn.domain.client.update.RecordGuesses;
+import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.ListedKey;
@@ -22,6 +23,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.port.time.Ticker;
@@ -116,10 +118,32 @@ public final class UpdateRounds {
     Optional<LiveRecord> read = ((Answer.Found) answers.getFirst()).record();
     Optional<LiveRecord> exact = operations.withOwnExpiration(key, read);
     guesses.remember(key, exact);
-    return store(
-        CombinedUpdate.of(steps, exact, ListedKey.lives(answers.getLast())),
-        CombinedUpdate.unchangedSince(read),
-        this::nextId);
+    boolean isMap = ListedKey.lives(answers.getLast());
+    CombinedUpdate update = CombinedUpdate.of(steps, exact, isMap);
+    // Without a write, only an atomic read completes an open update and makes an expiry final.
+    if (!update.needsWrite()
+        && operations.hasAtomicKeys()
+        && !readAtomically(Wanted.NOTHING)
+            .map(LiveRecord::version)
+            .equals(read.map(LiveRecord::version))) {
+      read = readAtomically(Wanted.VALUES);
+      update = CombinedUpdate.of(steps, read, isMap);
+    }
+    return store(update, CombinedUpdate.unchangedSince(read), this::nextId);
+  }
+
+  private Optional<LiveRecord> readAtomically(Wanted wanted) {
+    Wanted named =
+        key instanceof RecordKey.Field field
+            ? wanted.and(Wanted.fields(List.of(field.field())))
+            : wanted;
+    return Futures.await(
+            operations
+                .withMajorityReads()
+                .snapshotOf(new MapKey(key.namespace(), key.key()), named))
+        .snapshot()
+        .named()
+        .getLast();
   }
 
   private RequestId nextId() {

@@ -1,5 +1,6 @@
 package network.wcn.domain.draft;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,6 +60,14 @@ public record DraftRun(KeyDraft draft, List<Outcome> outcomes, Optional<Wanted> 
       outcomes.add(new Outcome(failure));
     }
     return new DraftRun(draft, draft.missing().isPresent() ? List.of() : outcomes, draft.missing());
+  }
+
+  /**
+   * Returns how long to wait before this run is stored or reported. The time that it has used may
+   * come from a clock that is ahead, and has certainly passed after that.
+   */
+  public Duration doubtAboutTime() {
+    return draft.reads.doubtAboutTime();
   }
 
   /** Returns whether the expiry of fields may be what made this run's update conflict. */

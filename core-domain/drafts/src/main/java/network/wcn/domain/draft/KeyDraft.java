@@ -20,6 +20,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.record.TtlPolicy;
+import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.admission.RequestLimits;
 
 /**
@@ -93,8 +94,7 @@ public final class KeyDraft {
 
   /** Returns the time of the network, which is fixed for this draft. The update needs a read. */
   public long nowUnixMillis() {
-    reads.requireRead();
-    return reads.unixMillis();
+    return reads.useTime();
   }
 
   /**
@@ -110,7 +110,7 @@ public final class KeyDraft {
    */
   public boolean isPast(Expiration expiration) {
     long agoMillis = roughUnixMillis() - expiration.unixMillis();
-    return agoMillis > KeyCondition.MAX_ESTIMATE_AGE_MILLIS
+    return agoMillis > ReplicaClocks.SKEW_MILLIS + KeyCondition.MAX_ESTIMATE_AGE_MILLIS
         || (agoMillis >= 0 && expiration.unixMillis() <= nowUnixMillis());
   }
 

@@ -77,12 +77,12 @@ public record LoadedKey(
             selection.probes(),
             selection.hasStamp()),
         new KeySnapshot(
-            snapshot.unixMillis(),
-            snapshot.header(),
-            named,
-            snapshot.leading(),
-            /* isWholeMap= */ false,
-            snapshot.stamp()),
+                snapshot.unixMillis(),
+                snapshot.header(),
+                named,
+                snapshot.leading(),
+                /* isWholeMap= */ false)
+            .withStamp(snapshot.stamp()),
         isConverted,
         /* isGuess= */ true);
   }

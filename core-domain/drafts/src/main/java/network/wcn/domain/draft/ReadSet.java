@@ -1,5 +1,6 @@
 package network.wcn.domain.draft;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,6 +56,7 @@ final class ReadSet {
   private boolean usesValues;
   private boolean usesVersions;
   private boolean usesStamp;
+  private boolean usesTime;
   private Optional<Wanted> missing = Optional.empty();
   private Supplier<List<Bytes>> likelyFields = List::of;
 
@@ -83,6 +85,17 @@ final class ReadSet {
 
   long unixMillis() {
     return snapshot.unixMillis();
+  }
+
+  /** Returns the time, on which the update's result then depends. It must come from a quorum. */
+  long useTime() {
+    requireRead();
+    usesTime = true;
+    return unixMillis();
+  }
+
+  Duration doubtAboutTime() {
+    return Duration.ofMillis(usesTime ? snapshot.doubtMillis() : 0);
   }
 
   /** Returns all loaded records. The condition does not cover them. */
@@ -125,7 +138,7 @@ final class ReadSet {
   }
 
   /** Throws {@link NotLoadedException} unless the state and its time come from a quorum. */
-  void requireRead() {
+  private void requireRead() {
     if (loaded.isGuess()) {
       throw notLoaded(Wanted.VERSIONS);
     }
@@ -341,12 +354,8 @@ final class ReadSet {
         used,
         InheritedTtls.markedIn(
             new KeySnapshot(
-                unixMillis(),
-                header(),
-                named,
-                leading,
-                leading.size() < usedLeadingCount,
-                usesStamp ? snapshot.stamp() : 0)),
+                    unixMillis(), header(), named, leading, leading.size() < usedLeadingCount)
+                .withStamp(usesStamp ? snapshot.stamp() : 0)),
         usesVersions);
   }
 

@@ -78,12 +78,12 @@ class WatcherTest {
       boolean hasStamp = ((Operation.ReadWatched) read.operation()).selection().hasStamp();
       KeySnapshot snapshot =
           new KeySnapshot(
-              /* unixMillis= */ 0,
-              MapHeader.NONE,
-              List.of(Optional.empty()),
-              List.of(),
-              /* isWholeMap= */ !isLarge && !hasStamp,
-              hasStamp ? stamp : 0);
+                  /* unixMillis= */ 0,
+                  MapHeader.NONE,
+                  List.of(Optional.empty()),
+                  List.of(),
+                  /* isWholeMap= */ !isLarge && !hasStamp)
+              .withStamp(hasStamp ? stamp : 0);
       watcher.onAnswer(read, new Answer.Snapshot(snapshot), nowNanos);
       passSeconds(0);
     }

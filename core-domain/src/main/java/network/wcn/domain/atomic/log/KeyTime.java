@@ -61,7 +61,12 @@ public record KeyTime(long nowMillis, long reachedMillis) {
   public StorageResponse snapshotOf(KeyView view, long stamp) {
     return doubtAbout(view).isPositive()
         ? StorageResponse.of(ReplicaClocks.DISAGREEMENT)
-        : StorageResponse.of(new Answer.Snapshot(view.snapshotAt(reachedMillis).withStamp(stamp)));
+        : StorageResponse.of(
+            new Answer.Snapshot(
+                view.snapshotAt(reachedMillis)
+                    .withStamp(stamp)
+                    .withDoubt(
+                        (int) Math.min(reachedMillis - nowMillis, ReplicaClocks.SKEW_MILLIS))));
   }
 
   /**

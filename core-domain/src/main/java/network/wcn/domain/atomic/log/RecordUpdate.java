@@ -2,10 +2,12 @@ package network.wcn.domain.atomic.log;
 
 import java.util.List;
 import java.util.Optional;
+import network.wcn.domain.map.MapType;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Condition;
 import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.KeySelection;
+import network.wcn.domain.operation.KeySnapshot;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Turn;
@@ -38,10 +40,18 @@ public record RecordUpdate(Operation.CompareAndSet request) implements KeyStep {
 
   @Override
   public KeySelection selection() {
-    return selectionOf(
-        request.recordKey(),
-        request.condition().equals(Condition.UNUSED)
-            && request.recordKey() instanceof RecordKey.Single);
+    return selectionOf(request.recordKey(), needsUnusedKey() || createsField());
+  }
+
+  private boolean needsUnusedKey() {
+    return request.condition().equals(Condition.UNUSED)
+        && request.recordKey() instanceof RecordKey.Single;
+  }
+
+  private boolean createsField() {
+    return request.recordKey() instanceof RecordKey.Field
+        && request.write() instanceof Operation.Set
+        && (request.condition().version().isNone() || request.condition().equals(Condition.UNUSED));
   }
 
   @Override
@@ -75,8 +85,13 @@ public record RecordUpdate(Operation.CompareAndSet request) implements KeyStep {
     }
     KeySelection selection = selection();
     KeyWrites writes = new KeyWrites(selection, state);
-    Optional<LiveRecord> live = state.view().snapshotAt(state.nowMillis()).named().getLast();
-    if (holds(live, state.view(), selection)) {
+    KeySnapshot now = state.view().snapshotAt(state.nowMillis());
+    if (holds(now.named().getLast(), state.view())) {
+      boolean isMapEmpty = now.isWholeMap() && now.leading().isEmpty();
+      if (createsField() && isMapEmpty && now.header().expiration().isExplicit()) {
+        // A map loses its TTL with its last field, also if that has expired.
+        writes.setHeader(MapType.HASH, Optional.empty());
+      }
       long start = state.startOf(request.ttls());
       RecordVersion written =
           writes.edit(
@@ -111,14 +126,14 @@ public record RecordUpdate(Operation.CompareAndSet request) implements KeyStep {
         : log;
   }
 
-  private boolean holds(Optional<LiveRecord> live, KeyView view, KeySelection selection) {
+  private boolean holds(Optional<LiveRecord> live, KeyView view) {
     Condition condition = request.condition();
     if (condition.equals(Condition.UNUSED)) {
       long requestedMillis = request.write().version().micros() / 1_000;
       return live.isEmpty()
           && view.named().getLast().stream()
               .noneMatch(record -> record.header().isLiveAtMillis(requestedMillis))
-          && (!selection.probes()
+          && (!needsUnusedKey()
               || (view.end() == KeyView.End.END_OF_MAP && view.leading().isEmpty()));
     }
     return condition.holdsFor(live);

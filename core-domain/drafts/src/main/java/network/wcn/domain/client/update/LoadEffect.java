@@ -19,7 +19,10 @@ public sealed interface LoadEffect {
   /** Like {@link Read}, but the read may be combined with those of other callers. */
   record ReadShared(Wanted wanted) implements LoadEffect {}
 
-  /** The steps have run on the key, and needed no more than {@code needed}. No effect follows. */
+  /**
+   * The steps have run on the key, and needed no more than {@code needed}. Wait for {@link
+   * DraftRun#doubtAboutTime}. No effect follows.
+   */
   record Loaded(DraftRun run, Wanted needed) implements LoadEffect {}
 
   /** What the steps need cannot be read at once. No effect follows. */

@@ -8,8 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.draft.DraftRun;
 import network.wcn.domain.draft.KeyDraft;
 import network.wcn.domain.draft.LoadedKey;
 import network.wcn.domain.draft.NotLoadedException;
@@ -17,8 +20,11 @@ import network.wcn.domain.draft.StepTime;
 import network.wcn.domain.draft.ValueCodec;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.operation.MapEntry;
+import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StepTimeTest {
   private final LongSupplier clock = new AtomicLong()::incrementAndGet;
@@ -80,6 +86,23 @@ class StepTimeTest {
         NotLoadedException.class,
         () -> time.on(new KeyDraft(guess, ValueCodec.PLAIN, TimeToLive.MAX), clock));
     assertEquals(1, time.on(new KeyDraft(read, ValueCodec.PLAIN, TimeToLive.MAX), clock));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-2000, 0", "-180, 220", "0, 220", "180, 0"})
+  void aStepWaitsForSlowerClocksIfOnlyAFastOneHasPassedItsExpiration(
+      long offsetMillis, long waitMillis) {
+    LoadedKey read =
+        Examples.read(Wanted.SMALL_MAP, Optional.empty(), List.of(), /* isWholeMap= */ true);
+    LoadedKey doubted =
+        new LoadedKey(read.selection(), read.snapshot().withDoubt(220), false, false);
+    Expiration end = Expiration.ofUnixMillis(read.snapshot().unixMillis() + offsetMillis);
+    Consumer<KeyDraft> lock = draft -> draft.single().set(Bytes.empty(), end);
+
+    DraftRun run =
+        DraftRun.of(() -> new KeyDraft(doubted, ValueCodec.PLAIN, TimeToLive.MAX), List.of(lock));
+
+    assertEquals(waitMillis, run.doubtAboutTime().toMillis());
   }
 
   @Test
