@@ -20,6 +20,7 @@ import network.wcn.domain.client.ClientResult;
 import network.wcn.domain.draft.DraftLimits;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.operation.Answer;
+import network.wcn.domain.operation.KeyChange;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.routing.NearestRead;
 import network.wcn.simulator.run.Guarantee;
@@ -103,6 +104,17 @@ final class Application implements NetworkTime {
     TimeLog() {
       this(new ArrayList<>(), new ArrayList<>());
     }
+
+    /** An update that leaves the counting to the replicas must not depend on its own time. */
+    void add(Operation.UpdateKey update) {
+      KeyChange sent = update.change();
+      KeyChange counted = sent.countedFrom(0);
+      if (counted.named().equals(sent.named()) && counted.header().equals(sent.header())) {
+        readings.add(update.condition().unixMillis());
+      } else {
+        ttls.addAll(sent.ttls().millisByEnd().values());
+      }
+    }
   }
 
   /**
@@ -151,8 +163,7 @@ final class Application implements NetworkTime {
       Function<Operation, CompletableFuture<Answer>> network, TimeLog times) {
     return operation -> {
       if (operation instanceof Operation.UpdateKey update) {
-        times.readings().add(update.condition().unixMillis());
-        times.ttls().addAll(update.change().ttls().millisByEnd().values());
+        times.add(update);
       }
       return network
           .apply(operation)

@@ -109,6 +109,7 @@ final class TestedKey {
     }
 
     Call call() {
+      List<Long> all = Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList();
       return new Call(
           step.commands(),
           replies,
@@ -117,9 +118,7 @@ final class TestedKey {
           end,
           earliestMillis,
           latestMillis,
-          readings.isEmpty()
-              ? List.of(earliestMillis)
-              : Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList(),
+          all.isEmpty() ? List.of(earliestMillis) : all,
           mayCapFieldTtls);
     }
   }
