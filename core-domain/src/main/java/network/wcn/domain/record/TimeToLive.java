@@ -2,7 +2,6 @@ package network.wcn.domain.record;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * How long a client wants a record to live, counted from its write.
@@ -62,8 +61,9 @@ public record TimeToLive(Duration duration, Duration max) {
 
   /** Returns the milliseconds, rounded up, or the largest long if there are more. */
   public long millis() {
-    return TimeUnit.MILLISECONDS.convert(duration)
-        + (duration.toNanosPart() % 1_000_000 == 0 ? 0 : 1);
+    return duration.toSeconds() >= Long.MAX_VALUE / 1_000
+        ? Long.MAX_VALUE
+        : duration.toSeconds() * 1_000 + Math.ceilDiv(duration.toNanosPart(), 1_000_000);
   }
 
   private static String inSeconds(Duration duration) {

@@ -21,9 +21,10 @@ final class UniqueClock {
     return next(sourceMicros());
   }
 
-  /** Takes the millisecond from the replicas, as TTLs do, and the microsecond from the source. */
+  /** Returns the microsecond of the replicas' millisecond that is nearest to the source's time. */
   long nextUnixMicrosNear(long replicaUnixMillis) {
-    return next(replicaUnixMillis * 1_000 + sourceMicros() % 1_000);
+    return next(
+        Math.clamp(sourceMicros(), replicaUnixMillis * 1_000, replicaUnixMillis * 1_000 + 999));
   }
 
   private long sourceMicros() {

@@ -12,8 +12,8 @@ class UniqueClockTest {
   void theReplicasOverruleAWrongClock() {
     UniqueClock clock = new UniqueClock(() -> Instant.ofEpochMilli(5_000).plusNanos(7_000));
 
-    assertThat(Stream.of(4_700, 4_990, 5_300).map(clock::nextUnixMicrosNear))
-        .containsExactly(4_700_007L, 4_990_007L, 5_300_007L);
+    assertThat(Stream.of(4_700, 5_000, 5_300).map(clock::nextUnixMicrosNear))
+        .containsExactly(4_700_999L, 5_000_007L, 5_300_000L);
   }
 
   @Test
