@@ -19,7 +19,7 @@ class CountedTtlsTest {
 
   private static CountedTtls ttlOf(Expiration end, long ttlMillis) {
     CountedTtls.Collector ttls = new CountedTtls.Collector();
-    var unused = ttls.add(end, ttlMillis);
+    var _ = ttls.add(end, ttlMillis);
     return ttls.toTtls();
   }
 

@@ -298,7 +298,7 @@ class ShardCopyTest {
     RepairReply source = statusWith(new Provenance(microsAgo(25), 0, 0));
     ShardCopy copy = copy(Purpose.REFILL, 3);
 
-    var unused = copy.readStatuses(own, slot -> source);
+    var _ = copy.readStatuses(own, slot -> source);
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(30 * HOUR)));

@@ -49,8 +49,8 @@ final class KeyBugs {
               "aStringLeavesTheHashThatItReplaces",
               0,
               "KeyUpdate",
-              "request.change().replacesKey()) {\n      return request.change().header();",
-              "false) {\n      return request.change().header();"),
+              "change.replacesKey()) {\n      return change.header();",
+              "false) {\n      return change.header();"),
           bug(
               "aDeleteIgnoresTheVersionsOfPlainWrites",
               0,
