@@ -224,8 +224,7 @@ public final class CombinedSimulation {
       awaitNoProblem(Guarantee.DELETES_FREE_SPACE, this::findDeadRecord);
     }
     for (RecordModel record : workload.records()) {
-      // A slow message may fail one read.
-      if (workload.read(record).or(() -> workload.read(record)).isEmpty()) {
+      if (!workload.isReadable(record)) {
         throw new SimulationException(Guarantee.MAJORITY_SERVES, record.key + " cannot be read");
       }
     }

@@ -64,6 +64,22 @@ final class SerialWorkload {
   }
 
   /**
+   * Returns whether a record can be read. Beside the reference, a failed write can leave it without
+   * a majority of equal copies. The error then says to write it again, and that has to help.
+   */
+  boolean isReadable(RecordModel record) {
+    // A slow message may fail one read.
+    if (read(record).or(() -> read(record)).isPresent()) {
+      return true;
+    }
+    if (!world.scenario.isMixed() || record.certainState().isPresent()) {
+      return false;
+    }
+    write(record, newValue(), Optional.empty());
+    return read(record).isPresent();
+  }
+
+  /**
    * Runs operations on a few records or on most of them, or deletes most. Stops at the second
    * failure.
    */
