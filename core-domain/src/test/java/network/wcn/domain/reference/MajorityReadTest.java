@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapPage;
@@ -19,6 +20,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.coordination.ReplicaGroup;
 import org.junit.jupiter.api.Test;
 
@@ -96,6 +98,22 @@ class MajorityReadTest {
     group.settle();
 
     assertEquals(new Answer.Cardinality(1), group.answer());
+  }
+
+  @Test
+  void aLargeMapIsReadInPagesThatTheReferenceAccepts() {
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode(0, 1, 2, 3, 4);
+    IntStream.range(0, 5_001).forEach(i -> group.store(field("f" + i), VALUE, 0, 1, 2, 3, 4));
+
+    group.begin(new Operation.HScan(MAP, 10_000, Optional.empty()));
+    group.settle();
+
+    assertEquals(5_001, ((Answer.Page) group.answer()).page().entries().size());
+    for (var ask : group.sent()) {
+      var page = (ReplicaRequest.ReadPage) ask.request();
+      assertEquals(5_000, ((Operation.HScan) page.operation()).count());
+    }
   }
 
   @Test

@@ -22,6 +22,9 @@ final class RecordCodec {
       List.of(
           Refusal.Code.INTERNAL, Refusal.Code.UNAUTHORIZED, Refusal.Code.KEYSPACE_VERSION_MISMATCH);
 
+  /** The error code that only the reference sends. */
+  private static final int INVALID_ARGUMENT = 3;
+
   private RecordCodec() {}
 
   static void writeRecord(PostcardWriter out, LiveRecord record) {
@@ -88,6 +91,11 @@ final class RecordCodec {
   static Refusal readRefusal(PostcardReader in) {
     int code = in.u8();
     Optional<String> message = in.option(PostcardReader::string);
+    if (code == INVALID_ARGUMENT) {
+      return Refusal.invalid(
+          message.orElse(
+              "a server of the reference has rejected an argument, such as a page size"));
+    }
     return code < REFUSALS.size()
         ? new Refusal(REFUSALS.get(code), message)
         : Refusal.internal("unknown error code " + code + message.map(m -> ": " + m).orElse(""));

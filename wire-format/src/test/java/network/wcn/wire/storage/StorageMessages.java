@@ -180,6 +180,10 @@ final class StorageMessages {
       case 0 -> new Refusal(Refusal.Code.INTERNAL, message);
       case 1 -> new Refusal(Refusal.Code.UNAUTHORIZED, message);
       case 2 -> new Refusal(Refusal.Code.KEYSPACE_VERSION_MISMATCH, message);
+      case 3 ->
+          Refusal.invalid(
+              message.orElse(
+                  "a server of the reference has rejected an argument, such as a page size"));
       default ->
           Refusal.internal("unknown error code " + code + message.map(m -> ": " + m).orElse(""));
     };

@@ -19,6 +19,7 @@ import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.reads.PageLimits;
 
 /**
  * Reads a page of a map, or its size.
@@ -199,9 +200,13 @@ public final class MapReadCoordination extends ParentCoordination {
   private void merge() {
     round = NONE;
     stragglerTimerId = NONE;
+    int count =
+        context.isNative()
+            ? result.fieldsToAskFor()
+            : Math.min(result.fieldsToAskFor(), PageLimits.MAX_ENTRIES_OF_REFERENCE);
     PageMerge page =
         new PageMerge(
-            new Operation.HScan(read.mapKey(), result.fieldsToAskFor(), cursor),
+            new Operation.HScan(read.mapKey(), count, cursor),
             isCount() ? Detail.HEADERS : Detail.FULL,
             viewUnixMillis,
             context);

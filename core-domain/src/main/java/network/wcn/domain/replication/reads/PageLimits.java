@@ -19,6 +19,9 @@ public record PageLimits(int maxEntries, int maxBytes, int maxCounted, int maxWh
    */
   public static final PageLimits DEFAULT = new PageLimits(10_000, 4 << 20, 50_000, 100_000);
 
+  /** Newer databases of the reference reject a scan for more fields. */
+  public static final int MAX_ENTRIES_OF_REFERENCE = 5_000;
+
   /**
    * Checks the limits.
    *

@@ -8,6 +8,7 @@ import network.wcn.domain.handler.DiskAdmission;
 import network.wcn.domain.handler.ReplicaStep;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
@@ -34,6 +35,9 @@ final class ReferenceDatabase {
   /** The reference's counterpart of our {@code ReplicaHandler}. */
   static ReplicaStep handle(StorageRequest message, StorageReads reads, long nowUnixMillis) {
     return switch (message.operation()) {
+      case Operation.HScan scan
+          when Integer.toUnsignedLong(scan.count()) > PageLimits.MAX_ENTRIES_OF_REFERENCE ->
+          new ReplicaStep.Respond(StorageResponse.of(Refusal.invalid("too many fields")));
       case Operation.Read read when !message.isExtension() ->
           new ReplicaStep.Respond(
               new StorageReads(reads.records(), UNLIMITED, reads.missing(), reads.isOverdue())
