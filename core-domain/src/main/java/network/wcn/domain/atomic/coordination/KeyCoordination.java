@@ -197,8 +197,13 @@ public final class KeyCoordination extends Proposer {
     if (awaited.isPresent() && awaitEndOf(awaited.get(), votes)) {
       return;
     }
-    // A turn that has lasted this long is over: its holder may have crashed.
-    KeyLog log = awaited.isPresent() ? latestLog.get().withTurn(Optional.empty()) : latestLog.get();
+    // A turn that has lasted this long is over: its holder may have crashed. A client's write ends
+    // it
+    // only by being applied, or every late duplicate would end a new turn.
+    KeyLog log =
+        awaited.isPresent() && step.id().isEmpty()
+            ? latestLog.get().withTurn(Optional.empty())
+            : latestLog.get();
     RecordVersion highestBallot = latest.status().accepted();
     boolean haveAllTheLog =
         votes.promises().values().stream()

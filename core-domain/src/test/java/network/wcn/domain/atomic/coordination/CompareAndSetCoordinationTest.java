@@ -313,6 +313,19 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
+  void aRequestThatWritesNothingDoesNotEndTheTurnOfAnotherClient() {
+    assertEquals(Outcome.CONFLICT, outcomeIf(1, Condition.NEVER, Turn.MAX_HOLD_MILLIS));
+    assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));
+    replicas.pauses.clear();
+
+    assertEquals(Outcome.APPLIED, outcomeOf(3));
+
+    assertEquals(
+        Duration.ofMillis(Turn.MAX_HOLD_MILLIS),
+        replicas.pauses.stream().reduce(Duration.ZERO, Duration::plus));
+  }
+
+  @Test
   void aKeyIsInUseIfAnyPromiserHasAField() {
     RecordKey field = new RecordKey.Field(LOCK.namespace(), LOCK.key(), Bytes.utf8("f"));
     replicas.store(field, value("v", 1), 2, 3, 4);
