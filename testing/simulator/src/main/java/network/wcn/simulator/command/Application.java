@@ -97,8 +97,8 @@ final class Application implements NetworkTime {
   /**
    * The times that the commands on a key have used, in milliseconds.
    *
-   * @param readings each Unix time from which a client may have counted a TTL
-   * @param ttls each TTL that was left to the replicas to count
+   * @param readings each Unix time from which a TTL may count
+   * @param ttls each TTL that the replicas may have counted, from a time that no answer has told
    */
   record TimeLog(List<Long> readings, List<Long> ttls) {
     TimeLog() {
@@ -106,12 +106,14 @@ final class Application implements NetworkTime {
     }
 
     /** An update that leaves the counting to the replicas must not depend on its own time. */
-    void add(Operation.UpdateKey update) {
+    void add(Operation.UpdateKey update, Optional<Answer> answer) {
       KeyChange sent = update.change();
       KeyChange counted = sent.countedFrom(0);
       if (counted.named().equals(sent.named()) && counted.header().equals(sent.header())) {
         readings.add(update.condition().unixMillis());
-      } else {
+      } else if (answer.orElse(null) instanceof Answer.Decided(_, _, long from) && from != 0) {
+        readings.add(from);
+      } else if (!answer.equals(Optional.of(Answer.Decided.CONFLICT))) {
         ttls.addAll(sent.ttls().millisByEnd().values());
       }
     }
@@ -161,19 +163,16 @@ final class Application implements NetworkTime {
 
   private static Function<Operation, CompletableFuture<Answer>> observed(
       Function<Operation, CompletableFuture<Answer>> network, TimeLog times) {
-    return operation -> {
-      if (operation instanceof Operation.UpdateKey update) {
-        times.add(update);
-      }
-      return network
-          .apply(operation)
-          .thenApply(answer -> {
-            if (answer instanceof Answer.Snapshot(var snapshot)) {
-              times.readings().add(snapshot.unixMillis());
-            }
-            return answer;
-          });
-    };
+    return operation ->
+        network
+            .apply(operation)
+            .whenComplete((answer, _) -> {
+              if (operation instanceof Operation.UpdateKey update) {
+                times.add(update, Optional.ofNullable(answer));
+              } else if (answer instanceof Answer.Snapshot(var snapshot)) {
+                times.readings().add(snapshot.unixMillis());
+              }
+            });
   }
 
   /** The constructor is not public, because it must not become part of the released API. */

@@ -2,6 +2,8 @@ package network.wcn.simulator.command;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import network.wcn.simulator.spec.Call.Order;
 
 /**
@@ -40,6 +42,27 @@ record Step(
     boolean writes() {
       return this == ATOMIC_WRITE || this == PLAIN_WRITE || this == ABANDONED_WRITE;
     }
+  }
+
+  /** Returns the TTLs that the commands set, or none if a reply can depend on the time. */
+  LongStream blindTtlsMillis() {
+    boolean usesTime =
+        commands.stream()
+            .flatMap(List::stream)
+            .anyMatch(word -> word.matches("GT|LT|H?P?(TTL|EXPIRETIME)"));
+    return usesTime ? LongStream.empty() : commands.stream().flatMapToLong(Step::ttlMillisOf);
+  }
+
+  private static LongStream ttlMillisOf(List<String> words) {
+    return IntStream.range(2, words.size())
+        .mapToLong(i -> {
+          String form = i == 2 ? words.getFirst() : words.get(i - 1);
+          if (form.matches("EX|H?EXPIRE|SETEX")) {
+            return 1_000 * Long.parseLong(words.get(i));
+          }
+          return form.matches("PX|H?PEXPIRE|PSETEX") ? Long.parseLong(words.get(i)) : 0;
+        })
+        .filter(millis -> millis > 0);
   }
 
   @Override

@@ -108,8 +108,22 @@ final class TestedKey {
           .flatMap(ttl -> world.expirations.startsOf(namespace, ttl, earliestMillis, lastMillis));
     }
 
-    Call call() {
+    /**
+     * Each retry reads another time. Unless a reply can depend on it, the stored TTL tells which.
+     */
+    List<Long> possibleTimes() {
       List<Long> all = Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList();
+      List<Long> stored =
+          all.stream()
+              .filter(time ->
+                  step.blindTtlsMillis()
+                      .anyMatch(ttl -> world.expirations.has(namespace, time + ttl)))
+              .toList();
+      return stored.isEmpty() ? all : stored;
+    }
+
+    Call call() {
+      List<Long> times = possibleTimes();
       return new Call(
           step.commands(),
           replies,
@@ -118,7 +132,7 @@ final class TestedKey {
           end,
           earliestMillis,
           latestMillis,
-          all.isEmpty() ? List.of(earliestMillis) : all,
+          times.isEmpty() ? List.of(earliestMillis) : times,
           mayCapFieldTtls);
     }
   }

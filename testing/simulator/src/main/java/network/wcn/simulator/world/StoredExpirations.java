@@ -28,6 +28,10 @@ public final class StoredExpirations {
     }
   }
 
+  public boolean has(Namespace namespace, long unixMillis) {
+    return of(namespace).contains(unixMillis);
+  }
+
   /** Returns the times within these bounds from which a stored TTL of this length counts. */
   public Stream<Long> startsOf(
       Namespace namespace, long ttlMillis, long fromMillis, long toMillis) {
