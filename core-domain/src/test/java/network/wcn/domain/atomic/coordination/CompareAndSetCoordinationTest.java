@@ -9,6 +9,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.membership.ViewFixture;
 import network.wcn.domain.operation.Answer;
@@ -316,13 +317,13 @@ class CompareAndSetCoordinationTest {
   void aRequestThatWritesNothingDoesNotEndTheTurnOfAnotherClient() {
     assertEquals(Outcome.CONFLICT, outcomeIf(1, Condition.NEVER, Turn.MAX_HOLD_MILLIS));
     assertEquals(Outcome.CONFLICT, outcomeIf(2, Condition.NEVER, 0));
-    replicas.pauses.clear();
 
-    assertEquals(Outcome.APPLIED, outcomeOf(3));
-
+    MapKey key = new MapKey(LOCK.namespace(), LOCK.key());
+    Optional<StoredRecord> log =
+        Optional.ofNullable(replicas.stores.getFirst().get(KeyLog.stateKey(key)));
     assertEquals(
-        Duration.ofMillis(Turn.MAX_HOLD_MILLIS),
-        replicas.pauses.stream().reduce(Duration.ZERO, Duration::plus));
+        Optional.of(new Turn(new RecordVersion(MICROS + 1), Turn.MAX_HOLD_MILLIS)),
+        KeyLog.of(key, KeyLog.encodedIn(log), VotingReplicas.NOW).flatMap(KeyLog::turn));
   }
 
   @Test
