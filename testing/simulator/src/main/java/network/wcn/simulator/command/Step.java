@@ -44,13 +44,9 @@ record Step(
     }
   }
 
-  /** Returns the TTLs that the commands set, or none if a reply can depend on the time. */
-  LongStream blindTtlsMillis() {
-    boolean usesTime =
-        commands.stream()
-            .flatMap(List::stream)
-            .anyMatch(word -> word.matches("GT|LT|H?P?(TTL|EXPIRETIME)"));
-    return usesTime ? LongStream.empty() : commands.stream().flatMapToLong(Step::ttlMillisOf);
+  /** Returns the TTLs that the commands set. */
+  LongStream ttlsMillis() {
+    return commands.stream().flatMapToLong(Step::ttlMillisOf);
   }
 
   private static LongStream ttlMillisOf(List<String> words) {

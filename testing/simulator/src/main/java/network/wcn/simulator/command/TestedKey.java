@@ -108,22 +108,22 @@ final class TestedKey {
           .flatMap(ttl -> world.expirations.startsOf(namespace, ttl, earliestMillis, lastMillis));
     }
 
-    /**
-     * Each retry reads another time. Unless a reply can depend on it, the stored TTL tells which.
-     */
     List<Long> possibleTimes() {
-      List<Long> all = Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList();
-      List<Long> stored =
-          all.stream()
-              .filter(time ->
-                  step.blindTtlsMillis()
-                      .anyMatch(ttl -> world.expirations.has(namespace, time + ttl)))
-              .toList();
-      return stored.isEmpty() ? all : stored;
+      return Stream.concat(readings.stream(), timesOfReplicas()).distinct().toList();
     }
 
-    Call call() {
-      List<Long> times = possibleTimes();
+    /** Each retry reads another time. A stored TTL usually tells which of them was used. */
+    List<Long> likelyTimes() {
+      List<Long> stored =
+          possibleTimes().stream()
+              .filter(time ->
+                  step.ttlsMillis().anyMatch(ttl -> world.expirations.has(namespace, time + ttl)))
+              .toList();
+      return stored.isEmpty() ? possibleTimes() : stored;
+    }
+
+    Call call(Function<Attempt, List<Long>> timesOf) {
+      List<Long> times = timesOf.apply(this);
       return new Call(
           step.commands(),
           replies,
@@ -274,8 +274,9 @@ final class TestedKey {
 
   /** Throws a {@link SimulationException} if the model cannot explain the history. */
   void check() {
-    List<Call> calls = history.stream().map(Attempt::call).toList();
-    HistoryCheck.of(calls, 2 * skewMillis())
+    // The search with all times can need gigabytes.
+    violationWith(Attempt::likelyTimes)
+        .flatMap(_ -> violationWith(Attempt::possibleTimes))
         .ifPresent(violation -> {
           Attempt wrong = history.get(violation.callIndex());
           throw new SimulationException(
@@ -289,6 +290,11 @@ final class TestedKey {
                           " or ",
                           violation.states().stream().limit(4).map(Object::toString).toList())));
         });
+  }
+
+  private Optional<HistoryCheck.Violation> violationWith(Function<Attempt, List<Long>> timesOf) {
+    return HistoryCheck.of(
+        history.stream().map(attempt -> attempt.call(timesOf)).toList(), 2 * skewMillis());
   }
 
   private long unixMillis() {
