@@ -42,7 +42,7 @@ class SmallMachineBenchIT {
   private static final int KEY_BYTES = 4;
   private static final Bytes VALUE =
       SmallMachines.incompressible(
-          Integer.getInteger("wcn.bytes", RequestLimits.MAX_RECORD_BYTES - KEY_BYTES));
+          Integer.getInteger("wcn.bytes", RequestLimits.MAX_COMPARE_AND_SET_BYTES - KEY_BYTES));
   private static final String MESSAGE = "m".repeat(1 << 20);
   private static final Duration TTL = Duration.ofHours(1);
   private static final Duration PAUSE = Duration.ofSeconds(1);
