@@ -47,6 +47,7 @@ public final class KeyLogFormat {
     int size = FIXED_BYTES + log.outcomes().size() * OUTCOME_BYTES;
     for (Map.Entry<RecordKey, StoredRecord> write : log.writes().entrySet()) {
       size += WRITE_BYTES + nameOf(write.getKey()).size() + write.getValue().payload().size();
+      size += isRenewal(write.getValue()) ? Long.BYTES : 0;
     }
     ByteBuffer out =
         ByteBuffer.allocate(size)
@@ -65,7 +66,15 @@ public final class KeyLogFormat {
     }
     out.putShort((short) log.writes().size());
     log.writes().forEach((key, write) -> putWrite(out, key, write));
+    // Release 0.8.0 cannot read a renewal's payload version in its place, and ignores this end.
+    log.writes().values().stream()
+        .filter(KeyLogFormat::isRenewal)
+        .forEach(renewal -> out.putLong(renewal.header().payloadVersion().micros()));
     return Bytes.wrap(out.array());
+  }
+
+  private static boolean isRenewal(StoredRecord write) {
+    return write.header().kind() == PayloadKind.NONE;
   }
 
   private static byte targetOf(RecordKey key) {
@@ -88,7 +97,7 @@ public final class KeyLogFormat {
         .putInt(name.size())
         .put(name.unsafeArray())
         .put((byte) header.kind().code())
-        .putLong(header.payloadVersion().micros())
+        .putLong(isRenewal(write) ? 0 : header.payloadVersion().micros())
         .putLong(header.expiration().unixSeconds())
         .putShort((short) header.expiration().detail())
         .putLong(header.version().micros())
@@ -122,6 +131,13 @@ public final class KeyLogFormat {
     Map<RecordKey, StoredRecord> writes = new LinkedHashMap<>();
     for (int left = in.getShort(); left > 0; left--) {
       writes.put(readTarget(key, in), readWrite(in));
+    }
+    if (in.hasRemaining()) {
+      writes.replaceAll((record, write) ->
+          isRenewal(write)
+              ? StoredRecord.renewal(
+                  readVersion(in), write.header().expiration(), write.header().version())
+              : write);
     }
     return new KeyLog(writes, decidedAtMillis, latest, outcomes, horizon, turn);
   }
