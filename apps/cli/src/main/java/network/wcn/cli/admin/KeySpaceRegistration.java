@@ -145,7 +145,7 @@ public record KeySpaceRegistration(KeySpaceEditor parent) {
   private static boolean isAnotherNetwork(
       KeySpaceRegistry registry, String name, ClusterKey clusterKey, ClusterKey parentKey) {
     return registry.named(name).stream()
-        .flatMap(entry -> KeySpaceAddress.open(entry.sealedAddress(), parentKey).stream())
+        .flatMap(entry -> KeySpaceAddress.open(entry.lastAddress(), parentKey).stream())
         .anyMatch(known -> !known.clusterKey().equals(clusterKey));
   }
 

@@ -55,15 +55,23 @@ record LaterChanges(
   private static final String SUPERSEDED = "superseded";
 
   /**
-   * Returns the directory of the network that has replaced this key's. An interrupted restore to
-   * {@code target} has replaced nothing.
+   * Returns the directory of the network that has replaced this key's. A restore to {@code target}
+   * that was interrupted after it had left that note has replaced nothing, so the note is removed.
    */
-  static Optional<Path> successorOf(Path keyFile, Path target) throws IOException {
+  static Optional<Path> successorOf(Path keyFile, NetworkDirectory target) throws IOException {
     Path file = keyFile.resolveSibling(SUPERSEDED);
-    return Files.exists(file)
-        ? Optional.of(Path.of(Files.readString(file)))
-            .filter(later -> !(later.equals(absolute(target)) && NewDirectory.isUnfinished(later)))
-        : Optional.empty();
+    if (Files.notExists(file)) {
+      return Optional.empty();
+    }
+    Path later = Path.of(Files.readString(file));
+    // A refused restore leaves an unfinished directory too, but without a key.
+    if (later.equals(absolute(target.path()))
+        && NewDirectory.isUnfinished(later)
+        && Files.exists(target.keyFile("owner"))) {
+      Files.delete(file);
+      return Optional.empty();
+    }
+    return Optional.of(later);
   }
 
   private static Path absolute(Path directory) {
@@ -72,16 +80,26 @@ record LaterChanges(
 
   static LaterChanges find(
       Path keyFile, ViewBackup backup, NetworkPlan sealed, boolean isSuperseded) {
-    Optional<ViewBackup> saved =
+    Optional<ViewBackup> related =
         read(keyFile.resolveSibling(NetworkDirectory.VIEW))
-            .filter(view -> !isSuperseded && isRelated(view, backup, sealed.clusterKey()));
+            .filter(view -> isRelated(view, backup, sealed.clusterKey()));
+    // Even an outdated directory knows that the backup's owner key has been replaced.
+    Account owner =
+        related
+            .filter(view -> mayBeNewer(view, backup))
+            .map(view -> ownerOf(view.view(), sealed.owner(), keyFile))
+            .orElse(sealed.owner());
+    // A rehearsal has not seen what has changed in the real network since.
+    boolean isRehearsal = Files.exists(keyFile.resolveSibling(NetworkDirectory.REHEARSAL));
+    Optional<ViewBackup> saved =
+        related.filter(
+            view -> !isSuperseded && (!isRehearsal || view.network().equals(backup.network())));
     return new LaterChanges(
         backup.view(),
-        sealed,
+        sealed.withOwner(owner),
         saved
             .map(view -> mayBeNewer(view, backup) ? view.view() : backup.view())
-            .map(view ->
-                ObservedNetwork.of(view, sealed.withOwner(ownerOf(view, sealed.owner(), keyFile)))),
+            .map(view -> ObservedNetwork.of(view, sealed.withOwner(owner))),
         saved.filter(view -> view.network().equals(backup.network())).isPresent());
   }
 
@@ -89,11 +107,13 @@ record LaterChanges(
    * Notes in the owner's directory that a restored network has taken over. The directory then no
    * longer knows who has access.
    */
-  void supersede(Path keyFile, Path successor, Consumer<String> warnings) {
+  void supersede(Path keyFile, NetworkDirectory successor, Consumer<String> warnings)
+      throws IOException {
+    successor.writeKey("owner", plan.owner());
     Path file = keyFile.resolveSibling(SUPERSEDED);
     try {
       if (latest.isPresent()) {
-        SecretFolder.write(file, Bytes.utf8(absolute(successor).toString()));
+        SecretFolder.write(file, Bytes.utf8(absolute(successor.path()).toString()));
       }
     } catch (IOException e) {
       warnings.accept(

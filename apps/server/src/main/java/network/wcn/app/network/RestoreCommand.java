@@ -173,7 +173,7 @@ final class RestoreCommand implements Callable<Integer> {
   private void restore(BackupStore store, String name, Account owner, NetworkPlan freshPlan)
       throws IOException {
     WorkProgress progress = new WorkProgress();
-    Optional<Path> successor = LaterChanges.successorOf(keyFile, options.directory().path());
+    Optional<Path> successor = LaterChanges.successorOf(keyFile, options.directory());
     successor.ifPresent(later ->
         options.warn(
             "an earlier restore has replaced this network, so its key counts as a copy. If you still have %s, use the key in there"
@@ -223,10 +223,14 @@ final class RestoreCommand implements Callable<Integer> {
         options.warn(
             "the backup contains no records. If the network had lost its data by then, restore an older one");
       }
+      if (!changes.plan().owner().id().equals(owner.id())) {
+        // A later restore of the same backup needs it.
+        options.directory().writeKey(owner.id().toString(), owner);
+      }
       if (isRehearsal) {
         options.directory().markAsRehearsal();
       } else {
-        changes.supersede(keyFile, options.directory().path(), options::warn);
+        changes.supersede(keyFile, options.directory(), options::warn);
       }
       options.create(
           newDirectory,

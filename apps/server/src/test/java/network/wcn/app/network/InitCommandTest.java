@@ -237,6 +237,17 @@ class InitCommandTest {
   }
 
   @Test
+  void aGatewayStaysOffOnceItsFileIsDeleted() throws IOException {
+    NetworkPlan plan = init(THREE + " --gateway");
+    Files.delete(out.resolve("192.0.2.1/gateway.env"));
+
+    new NetworkDirectory(out).save(plan);
+
+    assertThat(out.resolve("192.0.2.1/gateway.env")).doesNotExist();
+    assertThat(out.resolve("192.0.2.2/gateway.env")).exists();
+  }
+
+  @Test
   void gatewaysAndRelaysThatOtherMachinesReachUseTls() throws Exception {
     NetworkPlan plan = init(THREE + " --gateway --relay");
     MachineSettings machine =

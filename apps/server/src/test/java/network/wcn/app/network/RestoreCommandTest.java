@@ -71,6 +71,8 @@ class RestoreCommandTest {
 
   private NetworkPlan restored(String name, String options) {
     String _ = restore(BACKUP, KEY, name + " " + options).done();
+    // Tests treat it as a real network, although it may not check for running machines.
+    assertTrue(root.resolve(name, "owner", NetworkDirectory.REHEARSAL).toFile().delete());
     return new NetworkDirectory(root.resolve(name)).read();
   }
 
@@ -143,15 +145,36 @@ class RestoreCommandTest {
   void aRestoreThatWasInterruptedAtItsEndIsRepeatedAsTyped() throws IOException {
     backUp(restored("lost", "--host 127.0.0.1 --base-port 31900"));
     NetworkPlan first = restoredFrom("lost", "again", "--base-port 31900");
-    FileTree.remove(root.resolve("again"));
-    Files.writeString(Files.createDirectory(root.resolve("again")).resolve(".unfinished"), "");
+    Files.delete(new NetworkDirectory(root.resolve("again")).planFile());
+    Files.write(root.resolve("again/.unfinished"), FileTree.namesIn(root.resolve("again")));
 
     assertEquals(first.clients(), restoredFrom("lost", "again", "--base-port 31900").clients());
   }
 
   @Test
+  void aRefusedRestoreIsRefusedAgain() throws IOException {
+    backUp(restored("lost", "--host 127.0.0.1 --base-port 31900"));
+    NetworkPlan _ = restoredFrom("lost", "again", "--base-port 31900");
+    FileTree.remove(root.resolve("again"));
+
+    assertThat(restoreFrom("lost", "again", "--base-port 31900").err())
+        .contains("--key-space none");
+    assertThat(restoreFrom("lost", "again", "--base-port 31900").err())
+        .contains("--key-space none");
+  }
+
+  @Test
+  void theDirectoryOfARehearsalDoesNotKnowWhoHasAccess() throws IOException {
+    backUp(restored("lost", "--host 127.0.0.1"));
+    NetworkPlan _ = restoredFrom("lost", "trial", "--rehearsal");
+
+    assertThat(restoreFrom("trial", "again", "--base-port 31900").err())
+        .contains("--key-space none");
+  }
+
+  @Test
   void aRehearsalIsNotPairedWithARealNetwork() {
-    NetworkPlan _ = restored("copy", "--host 127.0.0.1");
+    String _ = restore(BACKUP, KEY, "copy --host 127.0.0.1").done();
     String _ = wcn("network init --host 127.0.0.2 --out %s/real", root).done();
 
     for (String pair :
@@ -283,6 +306,18 @@ class RestoreCommandTest {
 
     assertEquals(rotated.owner().id(), savedView("again").owner());
     assertThat(SealedPlan.open(savedView("again"), plan.owner())).isEmpty();
+    assertThat(new NetworkDirectory(root.resolve("again")).keyFile(plan.owner().id().toString()))
+        .exists();
+
+    Files.writeString(root.resolve("lost/owner/superseded"), root.resolve("again").toString());
+    String _ =
+        restore(
+                backup,
+                lost.keyFile("old"),
+                "third --host 127.0.0.1 --key-space none --grant client")
+            .done();
+
+    assertEquals(rotated.owner().id(), savedView("third").owner());
   }
 
   @Test

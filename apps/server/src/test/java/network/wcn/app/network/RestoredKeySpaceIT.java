@@ -52,6 +52,10 @@ class RestoredKeySpaceIT {
           try (LocalMachines restored = restore("parent", 4)) {
             assertThat(restored.client("clients/shop.json", "get cart").err())
                 .contains("key space");
+            try (LocalMachines _ = create("init", "other", 5)) {
+              String mistaken = "key-space add eu --client shop --network " + root.resolve("other");
+              assertThat(restored.network(mistaken).err()).contains("is another network");
+            }
             register(restored, "lost-again");
             assertThat(restored.client("clients/shop.json", "get cart").done()).startsWith("full");
           }

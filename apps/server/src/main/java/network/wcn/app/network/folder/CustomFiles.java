@@ -100,6 +100,9 @@ record CustomFiles(Path folder, Map<String, SettingsText> generated) {
     if (file.equals("voter.env") && !generated.containsKey(file)) {
       return; // Do not create voter.env, because the machine would then start a voter.
     }
+    if (generated.containsKey(file) && Files.notExists(folder.resolve(file))) {
+      return; // Nor the file of a service that has been switched off.
+    }
     update(
         file,
         new SettingsText().put(name, value.orElse(defaultsOf(file).getOrDefault(name, "")))

@@ -85,6 +85,10 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
    */
   public void write(Optional<ViewBackup> genesis, Optional<FolderWriter> before)
       throws IOException {
+    List<Service> services =
+        plan.services().stream()
+            .filter(service -> before.stream().noneMatch(old -> old.isSwitchedOff(service)))
+            .toList();
     SecretFolder.create(path.resolve(BACKUPS));
     // Never replaced, because existing backups need it.
     if (Files.notExists(path.resolve(BACKUP_SECRET))) {
@@ -92,7 +96,7 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     }
     write(DATABASE_FILE, FolderWriter::database, before, new SettingsText());
     write(NODE_FILE, FolderWriter::node, before, providers());
-    for (Service service : plan.services()) {
+    for (Service service : services) {
       if (!machine.isOnLoopback()) {
         SecretFolder.write(
             path.resolve(ServiceCertificates.machineFile(service)),
@@ -128,6 +132,13 @@ public record FolderWriter(Path path, NetworkPlan plan, Machine machine) {
     if (Files.notExists(path.resolve(RECORDS))) {
       Files.deleteIfExists(path.resolve(AWAITS_RECORDS));
     }
+  }
+
+  /** Returns whether the owner has deleted the file that starts a service. */
+  private boolean isSwitchedOff(Service service) {
+    return plan.services().contains(service)
+        && Files.exists(path.resolve(service.text() + ".json"))
+        && Files.notExists(path.resolve(service.text() + ".env"));
   }
 
   CustomFiles customFiles() {

@@ -53,7 +53,7 @@ public record NetworkDirectory(Path path) {
   public static final String FIRST_CLIENT = "client";
 
   private static final String OWNER = "owner";
-  private static final String REHEARSAL = "rehearsal";
+  public static final String REHEARSAL = "rehearsal";
   private static final String CLIENTS = "clients";
   private static final String COMPOSE = "compose.yaml";
   static final String KUBERNETES = "kubernetes.yaml";
