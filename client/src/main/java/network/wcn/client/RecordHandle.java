@@ -2,8 +2,6 @@ package network.wcn.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -16,7 +14,6 @@ import network.wcn.client.internal.Futures;
 import network.wcn.client.internal.operation.NamespaceOperations;
 import network.wcn.client.internal.operation.OperationSender;
 import network.wcn.client.internal.operation.UpdateRounds;
-import network.wcn.client.internal.time.WriteClock;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.client.CombinedUpdate;
 import network.wcn.domain.operation.Answer;
@@ -254,27 +251,13 @@ public final class RecordHandle {
         yield apply(new Change.SetUntil(value, ttls.add(end, ttlMillis)), stored, ttls);
       }
       case Change.SetUntil(Bytes value, Expiration expiration) -> {
-        Operation.Set set =
-            operations.newSet(key, value, capRetainedExpiration(expiration, stored));
+        Operation.Set set = operations.newSet(key, value, expiration);
         // Validate now, so that an oversized value cannot fail other queued updates.
         Operation unused =
             OperationSender.checked(new Operation.Conditional(set, Condition.ABSENT, 0));
         yield Optional.of(new LiveRecord(set.value(), set.expiration(), RecordVersion.NONE));
       }
     };
-  }
-
-  /**
-   * If an update keeps the record's expiration, caps it at the maximum TTL, which the owner may
-   * have lowered since the record was written. A record without a TTL is refused instead.
-   */
-  private Expiration capRetainedExpiration(Expiration wanted, Optional<LiveRecord> stored) {
-    WriteClock clock = operations.clock();
-    if (stored.filter(old -> old.expiration().equals(wanted)).isEmpty()) {
-      return wanted;
-    }
-    Duration limit = wanted.equals(Expiration.NEVER) ? Records.UNLIMITED : clock.maxTtl();
-    return Collections.min(List.of(wanted, clock.expiration(limit)));
   }
 
   /** Stores a value unconditionally, and returns its version. */

@@ -141,7 +141,7 @@ class RecordHandleTest {
   }
 
   @Test
-  void anExpirationThatIsKeptIsShortenedToTheLimit() {
+  void anExpirationThatIsKeptIsNotShortened() {
     InMemoryNetwork limited = new InMemoryNetwork();
     try (WcnClient other = limited.connect()) {
       RecordHandle record = other.namespace(key).at("k");
@@ -150,7 +150,7 @@ class RecordHandleTest {
 
       Updated updated = record.update(_ -> new Change.SetUntil(A, beyond));
 
-      assertTrue(updated.after().orElseThrow().expiration().compareTo(beyond) < 0);
+      assertEquals(beyond, updated.after().orElseThrow().expiration());
     }
   }
 

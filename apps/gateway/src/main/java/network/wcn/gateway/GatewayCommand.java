@@ -166,7 +166,7 @@ public final class GatewayCommand extends CommandGroup implements TopLevelComman
       CopyReport report) {
     passes.run(
         source,
-        () -> new NamespaceTarget(store, report, /* refusesOtherTypes= */ isRedis),
+        () -> new NamespaceTarget(store, report, /* hasOneTypePerKey= */ isRedis),
         () -> new NamespaceLookup(store),
         report);
   }

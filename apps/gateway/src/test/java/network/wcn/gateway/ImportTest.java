@@ -84,6 +84,19 @@ class ImportTest {
     assertEquals(":" + FUTURE, call("PEXPIRETIME k"));
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {"SET a old | \"field\":\"f\", | +string", "HSET a f old | '' | +hash"})
+  void aKeyOfAnotherTypeIsSkipped(String write, String field, String type) throws IOException {
+    String _ = call(write);
+
+    assertEquals(1, importLines(List.of("{\"key\":\"a\",%s\"value\":\"new\"}".formatted(field))));
+
+    assertThat(printed.toString()).contains("WRONGTYPE");
+    assertEquals(type, call("TYPE a"));
+  }
+
   @Test
   void aFieldThatIsTooLargeForAnAtomicStepGetsTheTtlOfItsHash() throws IOException {
     String line = field("h", 0, FUTURE).replace("\"v\"", '"' + "v".repeat((8 << 20) - 2048) + '"');

@@ -1,8 +1,11 @@
 package network.wcn.gateway.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -31,6 +34,9 @@ import network.wcn.gateway.store.TimeForm;
 public final class NamespaceTarget implements Target {
   private static final int MAX_PARALLEL_WRITES = 256;
 
+  /** An export lists the strings of about 2,000 keys before their collections. */
+  private static final int REMEMBERED_STRINGS = 8_192;
+
   /** Items that agree in these properties are written by one command. */
   private record Group(
       Item.Name name, Item.Type type, Optional<Long> keyExpiry, Optional<Long> fieldExpiry) {
@@ -41,14 +47,16 @@ public final class NamespaceTarget implements Target {
 
   private final Store store;
   private final CopyReport report;
-  private final boolean refusesOtherTypes;
+  private final boolean hasOneTypePerKey;
+
+  /** The names of the source's latest strings. Only {@link #write} changes them. */
+  private final SequencedSet<Item.Name> strings = new LinkedHashSet<>();
 
   /**
-   * @param refusesOtherTypes whether the source has one type for each key, so that a stored key of
-   *     another type is outdated
+   * @param hasOneTypePerKey false if the source can have a string and a collection of one name
    */
-  public NamespaceTarget(Store store, CopyReport report, boolean refusesOtherTypes) {
-    this.refusesOtherTypes = refusesOtherTypes;
+  public NamespaceTarget(Store store, CopyReport report, boolean hasOneTypePerKey) {
+    this.hasOneTypePerKey = hasOneTypePerKey;
     this.store = store;
     this.report = report;
   }
@@ -63,9 +71,23 @@ public final class NamespaceTarget implements Target {
 
   @Override
   public void write(List<Item> items) {
-    items.stream().collect(Collectors.groupingBy(Group::of)).values().stream()
+    Map<Boolean, List<Item>> byIsString =
+        items.stream().collect(Collectors.partitioningBy(item -> item.type() == Item.Type.STRING));
+    // Strings go first, so that a collection of the same name can join one.
+    List<Item> written = writeAll(byIsString.getOrDefault(true, List.of()));
+    written.forEach(item -> strings.addLast(item.name()));
+    while (strings.size() > REMEMBERED_STRINGS) {
+      strings.removeFirst();
+    }
+    written.forEach(report::copied);
+    writeAll(byIsString.getOrDefault(false, List.of())).forEach(report::copied);
+  }
+
+  private List<Item> writeAll(List<Item> items) {
+    return items.stream().collect(Collectors.groupingBy(Group::of)).values().stream()
         .gather(Gatherers.mapConcurrent(MAX_PARALLEL_WRITES, this::writeGroup))
-        .forEach(written -> written.forEach(report::copied));
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Returns the items that were written. */
@@ -127,7 +149,9 @@ public final class NamespaceTarget implements Target {
   }
 
   private void checkType(Store step, Item item) {
-    if (refusesOtherTypes
+    boolean joinsOwnString =
+        !hasOneTypePerKey && item.type() != Item.Type.STRING && strings.contains(item.name());
+    if (!joinsOwnString
         && step.key(item.name().key()).type().filter(type -> type != typeOf(item)).isPresent()) {
       throw ErrorReplyException.wrongType();
     }

@@ -16,6 +16,7 @@ import network.wcn.domain.draft.NotLoadedException;
 import network.wcn.domain.draft.ScoredMember;
 import network.wcn.domain.draft.SortedSetDraft;
 import network.wcn.domain.draft.SortedSetDraft.Ranks;
+import network.wcn.domain.draft.TtlTooLongException;
 import network.wcn.domain.draft.Wanted;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
@@ -278,7 +279,7 @@ final class SortedSetCommands {
           arguments.key(),
           SortedSetDraft.wanted(members),
           step -> steps.apply(step, step.sortedSet(arguments)));
-    } catch (IllegalArgumentException e) {
+    } catch (TtlTooLongException e) {
       // The set has no TTL, and the network has since got a maximum.
       throw Unsupported.NETWORK.refusalSaying(String.valueOf(e.getMessage()));
     }

@@ -4,7 +4,9 @@ import java.util.Optional;
 import java.util.function.Function;
 import network.wcn.domain.draft.MapDraft;
 import network.wcn.domain.draft.RecordDraft;
+import network.wcn.domain.draft.TtlTooLongException;
 import network.wcn.domain.record.Expiration;
+import network.wcn.gateway.request.Unsupported;
 
 /**
  * A cell of a key in memory.
@@ -42,7 +44,11 @@ record DraftCell(RecordDraft record, Optional<MapDraft> replaced) implements Cel
     if (isOfOtherType()) {
       replaced.orElseThrow().delete();
     }
-    record.set(value.bytes(), record.withDefaultTtl(value.expiration()));
+    try {
+      record.set(value.bytes(), record.withDefaultTtl(value.expiration()));
+    } catch (TtlTooLongException e) {
+      throw Unsupported.NETWORK.refusalSaying(e.getMessage() + "; shorten the key's TTL first");
+    }
   }
 
   @Override

@@ -27,6 +27,7 @@ import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.record.TtlPolicy;
+import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.gateway.pubsub.Broker;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
@@ -574,6 +575,14 @@ public final class Store {
     return new TtlPolicy(shared.options.defaultTtl, records().maxTtl(), /* shortensTtls= */ true)
         .grant(granted, nowUnixMillis)
         .orElseThrow();
+  }
+
+  /** Returns the expiration of a rewritten record. Its TTL may be from before a lower maximum. */
+  Expiration kept(Expiration expiration) {
+    long excessSeconds = expiration.unixSeconds() - latestExpiration().unixSeconds();
+    return expiration.isExplicit() && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()
+        ? grant(expiration)
+        : cappedAt(nowUnixMillis(), expiration);
   }
 
   public Expiration latestExpiration() {

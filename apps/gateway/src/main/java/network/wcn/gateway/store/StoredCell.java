@@ -160,7 +160,7 @@ public record StoredCell(Store store, RecordHandle record, boolean refusesHash) 
             Change change = draft.change();
             if (change instanceof Change.SetUntil(Bytes value, Expiration expiration)) {
               store.requireTtl(expiration);
-              return new Change.SetUntil(value, store.cappedAt(store.nowUnixMillis(), expiration));
+              return new Change.SetUntil(value, store.kept(expiration));
             }
             return change;
           });

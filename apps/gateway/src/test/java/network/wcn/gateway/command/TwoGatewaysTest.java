@@ -2,6 +2,7 @@ package network.wcn.gateway.command;
 
 import static network.wcn.gateway.command.Requests.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -213,6 +214,21 @@ class TwoGatewaysTest {
                   .setIfAbsent(Bytes.utf8("b"), Duration.ofHours(1)))
           .isPresent();
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"INCR s, TTL s", "SET s 2 KEEPTTL, TTL s", "HINCRBY h f 1, HTTL h FIELDS 1 f"})
+  void aLowerMaximumDoesNotLetAWriteShortenATtl(String write, String ttl) {
+    var _ = run(one, "SET s 1 EX 7776000; HSETEX h EX 7776000 FIELDS 1 f 1");
+    Reply before = run(one, ttl);
+    network.setMaxTtl(Duration.ofDays(30));
+
+    try (WcnClient later = network.connect()) {
+      assertThatThrownBy(() -> run(storeOf(later), write))
+          .hasMessageContaining("the maximum TTL is 30 days");
+    }
+
+    assertEquals(before, run(one, ttl));
   }
 
   @Test

@@ -209,9 +209,9 @@ public final class KeyDraft {
 
   /**
    * Enforces the maximum TTL. An expiration is shortened if it may have been counted from a clock
-   * that is ahead of this draft's, or if it exists and the network's owner has since lowered the
-   * limit. Any other throws here, so that it cannot fail the other updates in the same request. So
-   * does {@link Expiration#NEVER}, because nobody has asked for such a record to expire.
+   * that is ahead of this draft's, or if it is a default from before the owner lowered the limit.
+   * Any other throws here, so that it cannot fail the other updates in the same request: nobody has
+   * asked for its record to expire sooner.
    */
   Expiration withinMaxTtl(Expiration wanted, Optional<Expiration> old) {
     Expiration maxExpiration =
@@ -220,12 +220,13 @@ public final class KeyDraft {
       return wanted;
     }
     Expiration mapExpiration = reads.header().expiration();
-    boolean isExistingExpiration =
-        (old.filter(wanted::equals).isPresent() && !wanted.equals(Expiration.NEVER))
-            || (mapExpiration.isExplicit() && mapExpiration.equals(wanted));
+    boolean isExistingDefault =
+        wanted.isDefault()
+            && (old.filter(wanted::equals).isPresent()
+                || (mapExpiration.isExplicit() && mapExpiration.equals(wanted)));
     long excessSeconds = wanted.unixSeconds() - maxExpiration.unixSeconds();
-    if (!isExistingExpiration && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()) {
-      throw new IllegalArgumentException("the maximum TTL is " + TimeToLive.describe(maxTtl));
+    if (!isExistingDefault && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()) {
+      throw new TtlTooLongException(maxTtl);
     }
     return wanted.isExplicit() ? maxExpiration : Expiration.ofDefault(maxExpiration.unixSeconds());
   }
