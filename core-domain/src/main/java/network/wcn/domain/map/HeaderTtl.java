@@ -11,19 +11,34 @@ import network.wcn.domain.record.RecordVersion;
  * Expiration#NEVER}.
  *
  * @param expiration {@linkplain Expiration#isDefault a default} if no writer has asked for a TTL
- * @param covers the values up to this version expire with the map. Only plain writes can be later
+ * @param highest the highest version of a value that an atomic step has seen or written
  * @param hasCopies whether fields may still have the copy of {@code expiration} that they got
  *     before the map was converted
+ * @param coversUntilEnd whether plain writes that are made before it ends expire with the map too
  */
-public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean hasCopies) {
+public record HeaderTtl(
+    Expiration expiration, RecordVersion highest, boolean hasCopies, boolean coversUntilEnd) {
+  /** Creates a TTL that covers no version above {@code covers}. */
+  public HeaderTtl(Expiration expiration, RecordVersion covers, boolean hasCopies) {
+    this(expiration, covers, hasCopies, /* coversUntilEnd= */ false);
+  }
+
   /**
    * Returns the TTL of a map whose fields have versions up to {@code highest}. An explicit one also
    * covers the plain writes that are made until it ends.
    */
   public static HeaderTtl of(Expiration expiration, RecordVersion highest) {
-    RecordVersion end =
-        new RecordVersion(expiration.isExplicit() ? expiration.unixMillis() * 1_000 - 1 : 0);
-    return new HeaderTtl(expiration, highest.max(end), /* hasCopies= */ false);
+    return new HeaderTtl(expiration, highest, /* hasCopies= */ false, expiration.isExplicit());
+  }
+
+  /**
+   * Returns the version up to which values expire with the map. It is not stored, because release
+   * 0.8.0 would date its writes above it, where they hide plain writes.
+   */
+  public RecordVersion covers() {
+    return coversUntilEnd
+        ? highest.max(new RecordVersion(expiration.unixMillis() * 1_000 - 1))
+        : highest;
   }
 
   public boolean hasPassed(long nowUnixMillis) {
@@ -32,7 +47,7 @@ public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean has
 
   /** Returns whether a field expires with the map at the latest. */
   public boolean appliesTo(RecordHeader field) {
-    return !field.payloadVersion().isAfter(covers);
+    return !field.payloadVersion().isAfter(covers());
   }
 
   /**
@@ -65,7 +80,7 @@ public record HeaderTtl(Expiration expiration, RecordVersion covers, boolean has
 
   /** Returns this TTL after an atomic update has written a value with {@code version}. */
   public HeaderTtl covering(RecordVersion version) {
-    return new HeaderTtl(expiration, covers.max(version), hasCopies);
+    return new HeaderTtl(expiration, highest.max(version), hasCopies, coversUntilEnd);
   }
 
   /** Returns a default TTL that lasts until {@code until}, or none if that is never. */

@@ -29,6 +29,7 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
   private static final int PURGE_PENDING_FLAG = 1;
   private static final int TTL_FLAG = 2;
   private static final int COPIES_FLAG = 4;
+  private static final int UNTIL_END_FLAG = 8;
   private static final int FIXED_BYTES = 2;
   private static final int TTL_BYTES = MapHeader.EXPIRATION_BYTES + Long.BYTES;
 
@@ -152,13 +153,14 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
     int flags =
         (purge == Purge.PENDING ? PURGE_PENDING_FLAG : 0)
             | (ttl.isPresent() ? TTL_FLAG : 0)
-            | (ttl.filter(HeaderTtl::hasCopies).isPresent() ? COPIES_FLAG : 0);
+            | (ttl.filter(HeaderTtl::hasCopies).isPresent() ? COPIES_FLAG : 0)
+            | (ttl.filter(HeaderTtl::coversUntilEnd).isPresent() ? UNTIL_END_FLAG : 0);
     ByteBuffer out =
         ByteBuffer.allocate(FIXED_BYTES + (ttl.isPresent() ? TTL_BYTES : 0))
             .put(FORMAT)
             .put((byte) flags);
     ttl.ifPresent(
-        each -> MapHeader.writeExpiration(out.putLong(each.covers().micros()), each.expiration()));
+        each -> MapHeader.writeExpiration(out.putLong(each.highest().micros()), each.expiration()));
     return Bytes.wrap(out.array()).concat(header.encode());
   }
 
@@ -182,7 +184,11 @@ public record MapState(MapHeader header, Optional<HeaderTtl> ttl, Purge purge) {
   }
 
   private static HeaderTtl readTtl(ByteBuffer in, int flags) {
-    RecordVersion covers = new RecordVersion(in.getLong());
-    return new HeaderTtl(MapHeader.readExpiration(in), covers, (flags & COPIES_FLAG) != 0);
+    RecordVersion highest = new RecordVersion(in.getLong());
+    return new HeaderTtl(
+        MapHeader.readExpiration(in),
+        highest,
+        (flags & COPIES_FLAG) != 0,
+        (flags & UNTIL_END_FLAG) != 0);
   }
 }

@@ -3,6 +3,7 @@ package network.wcn.domain.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.record.Expiration;
@@ -31,6 +32,21 @@ class MapHeaderTest {
   @Test
   void aHeaderThatSaysNothingIsDeleted() {
     assertEquals(StoredRecord.tombstone(CLEARED_AT), MapState.NONE.toRecord(CLEARED_AT));
+  }
+
+  @Test
+  void aTtlCoversPlainWritesUntilItsEndButStoresNoVersionOfTheFuture() {
+    Expiration end = Expiration.ofUnixMillis(5_000);
+    MapState map =
+        new MapState(
+            new MapHeader(MapType.HASH, end, RecordVersion.NONE),
+            Optional.of(HeaderTtl.of(end, new RecordVersion(7))),
+            MapState.Purge.DONE);
+
+    StoredRecord stored = map.toRecord(new RecordVersion(8));
+
+    assertEquals(7, ByteBuffer.wrap(stored.payload().toArray()).getLong(2));
+    assertEquals(4_999_999, MapState.of(Optional.of(stored)).ttl().orElseThrow().covers().micros());
   }
 
   @Test
