@@ -37,6 +37,12 @@ public record TtlPolicy(Duration defaultTtl, Duration maxTtl, boolean shortensTt
     return expirationAfter(maxTtl, nowUnixMillis);
   }
 
+  /** Returns whether no difference between clocks explains why this exceeds the maximum. */
+  public boolean isFarTooLate(Expiration expiration, long nowUnixMillis) {
+    return expiration.unixSeconds()
+        > latest(nowUnixMillis).unixSeconds() + Retention.LEEWAY_SECONDS;
+  }
+
   /** Returns what is stored for a writer that asks for {@code wanted}, or empty to reject it. */
   public Optional<Expiration> grant(Expiration wanted, long nowUnixMillis) {
     Expiration maxExpiration = latest(nowUnixMillis);

@@ -27,7 +27,6 @@ import network.wcn.domain.draft.Wanted;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.TimeToLive;
 import network.wcn.domain.record.TtlPolicy;
-import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.gateway.pubsub.Broker;
 import network.wcn.gateway.request.Arguments;
 import network.wcn.gateway.request.ErrorReplyException;
@@ -579,8 +578,7 @@ public final class Store {
 
   /** Returns the expiration of a rewritten record. Its TTL may be from before a lower maximum. */
   Expiration kept(Expiration expiration) {
-    long excessSeconds = expiration.unixSeconds() - latestExpiration().unixSeconds();
-    return expiration.isExplicit() && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()
+    return expiration.isExplicit() && ttlPolicy().isFarTooLate(expiration, nowUnixMillis())
         ? grant(expiration)
         : cappedAt(nowUnixMillis(), expiration);
   }
