@@ -197,9 +197,8 @@ public final class KeyCoordination extends Proposer {
     if (awaited.isPresent() && awaitEndOf(awaited.get(), votes)) {
       return;
     }
-    // A turn that has lasted this long is over: its holder may have crashed. A client's write ends
-    // it
-    // only by being applied, or every late duplicate would end a new turn.
+    // A turn that has lasted this long is over: its holder may have crashed. A client's write
+    // ends it only by being applied, or every late duplicate would end a new turn.
     KeyLog log =
         awaited.isPresent() && step.id().isEmpty()
             ? latestLog.get().withTurn(Optional.empty())

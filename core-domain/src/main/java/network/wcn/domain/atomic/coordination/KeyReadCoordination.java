@@ -312,7 +312,6 @@ public final class KeyReadCoordination extends ParentCoordination {
     hasLastStep = true;
     ReadPlan plan = context.plan();
     Duration hedgeDelay = Collections.max(List.of(plan.hedgeDelay(), MIN_HEDGE_DELAY));
-    KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), /* decidedAtMillis= */ 0);
     nested.begin(
         new KeyCoordination(
             new KeyRead(selection),
@@ -320,9 +319,8 @@ public final class KeyReadCoordination extends ParentCoordination {
         response -> {
           if (response instanceof StorageResponse.Refused(Refusal refusal)
               && refusal.kind() == Refusal.Kind.DISK_FULL
-              && time.isKnown()
               && !selection.hasStamp()) {
-            nested.begin(new KeyReadWithoutBallot(selection, time, context), calls::answer);
+            nested.begin(new KeyReadWithoutBallot(selection, context), calls::answer);
           } else {
             calls.answer(response);
           }

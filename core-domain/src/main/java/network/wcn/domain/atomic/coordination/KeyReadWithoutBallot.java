@@ -15,6 +15,7 @@ import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
+import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.ReplicaMetadata.OfKey;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
@@ -38,20 +39,20 @@ final class KeyReadWithoutBallot extends ParentCoordination {
   private static final int MAX_ATTEMPTS = 3;
 
   /** The result of plain reads that began when all updates up to {@code ballot} were complete. */
-  private record Attempt(RecordVersion ballot, KeyView view) {}
+  private record Attempt(RecordVersion ballot, KeyTime time, KeyView view) {}
 
   private final KeySelection selection;
-  private final KeyTime time;
 
   private final Map<Integer, LogStatus> logs = new HashMap<>();
   private Optional<Attempt> previousAttempt = Optional.empty();
+  private ReplicaClocks clocks;
   private int attempts;
   private int round;
 
-  KeyReadWithoutBallot(KeySelection selection, KeyTime time, CoordinationContext context) {
+  KeyReadWithoutBallot(KeySelection selection, CoordinationContext context) {
     super(context);
     this.selection = selection;
-    this.time = time;
+    this.clocks = new ReplicaClocks(context.quorum());
   }
 
   @Override
@@ -61,6 +62,7 @@ final class KeyReadWithoutBallot extends ParentCoordination {
 
   private void askForLogs() {
     logs.clear();
+    clocks = new ReplicaClocks(context.quorum());
     round = calls.newRound();
     // Replicas report only on logs that affect the selection. Any write can affect a scan, so
     // select a scan of one field.
@@ -74,7 +76,7 @@ final class KeyReadWithoutBallot extends ParentCoordination {
     calls.askAll(
         context.quorum().replicas(),
         round,
-        new ReplicaRequest.ReadKey(firstField, Detail.HEADERS, time.nowMillis()));
+        new ReplicaRequest.ReadKey(firstField, Detail.HEADERS, context.nowUnixMillis()));
   }
 
   @Override
@@ -85,6 +87,7 @@ final class KeyReadWithoutBallot extends ParentCoordination {
     if (reply instanceof ReplicaReply.Answered(StorageResponse.Succeeded(var unused, var metadata))
         && metadata.orElse(null) instanceof OfKey keyMetadata) {
       logs.put(call.replica(), keyMetadata.log());
+      clocks.add(call.replica(), keyMetadata.clockUnixMillis());
     }
     Optional<RecordVersion> latestBallot = latestPossiblyChosen();
     boolean isUnchangedSinceRead =
@@ -94,12 +97,15 @@ final class KeyReadWithoutBallot extends ParentCoordination {
                 .isPresent();
     if (isUnchangedSinceRead) {
       KeyView view = previousAttempt.get().view;
+      KeyTime time = previousAttempt.get().time;
       calls.answer(
           view.hasExpiredRecordAt(time.nowMillis())
               ? StorageResponse.of(Refusal.diskFull())
               : time.snapshotOf(view, /* stamp= */ 0));
-    } else if (attempts < MAX_ATTEMPTS && latestBallot.filter(this::isComplete).isPresent()) {
-      readRecords(latestBallot.get());
+    } else if (attempts < MAX_ATTEMPTS
+        && latestBallot.filter(this::isComplete).isPresent()
+        && time().isKnown()) {
+      readRecords(latestBallot.get(), time());
     } else if (calls.awaitedReplicas(round).isEmpty()) {
       refuse(Refusal.diskFull());
     }
@@ -132,14 +138,21 @@ final class KeyReadWithoutBallot extends ParentCoordination {
         .collect(Collectors.toSet());
   }
 
-  private void readRecords(RecordVersion ballot) {
+  /** Each attempt takes its own time, because it may see updates that followed an earlier one. */
+  private KeyTime time() {
+    long decidedAtMillis =
+        logs.values().stream().mapToLong(LogStatus::decidedAtMillis).max().orElse(0);
+    return KeyTime.of(clocks.passed(), clocks.reached(), decidedAtMillis);
+  }
+
+  private void readRecords(RecordVersion ballot, KeyTime time) {
     attempts++;
     round = calls.newRound();
     new KeyViewMerge(selection, Detail.FULL, time.nowMillis(), time.nowMillis(), this)
         .begin(
             List.of(),
             view -> {
-              previousAttempt = Optional.of(new Attempt(ballot, view));
+              previousAttempt = Optional.of(new Attempt(ballot, time, view));
               askForLogs();
             });
   }

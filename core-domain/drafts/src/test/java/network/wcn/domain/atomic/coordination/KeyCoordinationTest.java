@@ -421,6 +421,23 @@ class KeyCoordinationTest {
   }
 
   @Test
+  void aReadOfFullDisksDoesNotKeepTheTimeFromBeforeItsRefusedBallot() {
+    assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
+    replicas.store(KEY.field(Bytes.utf8("c")), plain("3"), 0, 2, 4);
+    replicas.store(KEY.field(Bytes.utf8("d")), plain("4"), 1, 2, 3);
+    fill(DiskBudget.Level.NO_WRITES, 0, 1, 2, 3, 4);
+    replicas.isLost =
+        ask -> {
+          if (ask.request() instanceof ReplicaRequest.Prepare) {
+            IntStream.range(0, 5).forEach(each -> replicas.clocksAheadMillis.put(each, 5_000));
+          }
+          return false;
+        };
+
+    assertThat(read(EVERYTHING).nowUnixMillis()).isGreaterThanOrEqualTo(NOW * 1_000 + 5_000);
+  }
+
+  @Test
   void overItsQuotaAClientMayChangeAMapOnlyWithoutGrowth() {
     assertEquals(Outcome.APPLIED, outcomeOf(setBoth(1, "1")));
     Refusal overQuota = Refusal.invalid("over the quota");
