@@ -38,6 +38,9 @@ public final class KeyDraft {
   /** An estimate of the objects that record the use and the edit of one field. */
   private static final int FIELD_HEAP_BYTES = 256;
 
+  private static final long MAX_ESTIMATE_ERROR_MILLIS =
+      ReplicaClocks.SKEW_MILLIS + KeyCondition.MAX_ESTIMATE_AGE_MILLIS;
+
   final ReadSet reads;
   final ValueCodec codec;
   final DraftLimits limits;
@@ -52,8 +55,8 @@ public final class KeyDraft {
   private Optional<KeyChange.Edit> singleEdit = Optional.empty();
   private long fieldValueBytes;
 
-  /** Whether a function has learned the time left of an expiration that it has not counted. */
-  private boolean hasToldTimeLeft;
+  /** Whether a function has compared the time with an expiration that it has not counted. */
+  private boolean hasUsedEstimate;
 
   /** Whether a function has asked for any part of the key. */
   private boolean isUsed;
@@ -110,13 +113,15 @@ public final class KeyDraft {
    */
   public boolean isPast(Expiration expiration) {
     long agoMillis = roughUnixMillis() - expiration.unixMillis();
-    return agoMillis > ReplicaClocks.SKEW_MILLIS + KeyCondition.MAX_ESTIMATE_AGE_MILLIS
+    hasUsedEstimate |=
+        agoMillis > -MAX_ESTIMATE_ERROR_MILLIS && agoMillis < 0 && !ttls.has(expiration);
+    return agoMillis > MAX_ESTIMATE_ERROR_MILLIS
         || (agoMillis >= 0 && expiration.unixMillis() <= nowUnixMillis());
   }
 
   /** Returns the milliseconds until {@code end}, by {@link #roughUnixMillis}. */
   public long millisUntil(Expiration end) {
-    hasToldTimeLeft |= !ttls.has(end);
+    hasUsedEstimate |= !ttls.has(end);
     return end.unixMillis() - roughUnixMillis();
   }
 
@@ -280,7 +285,7 @@ public final class KeyDraft {
 
   /** Time stands still in a step, so it cannot use both an estimate and the replicas' time. */
   private boolean hasTwoTimes() {
-    if (!hasToldTimeLeft || !reads.isGuess()) {
+    if (!hasUsedEstimate || !reads.isGuess()) {
       return false;
     }
     return Stream.concat(singleEdit.stream(), fieldEdits.values().stream())

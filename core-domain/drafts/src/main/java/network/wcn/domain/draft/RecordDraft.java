@@ -105,7 +105,9 @@ public final class RecordDraft {
   }
 
   private void write(Expiration wanted, Function<Expiration, KeyChange.Edit> edit) {
-    if (draft.isPast(wanted)) {
+    boolean isKept =
+        current().filter(old -> old.expiration().unixMillis() == wanted.unixMillis()).isPresent();
+    if (!isKept && draft.isPast(wanted)) {
       delete();
       return;
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -103,6 +104,20 @@ class StepTimeTest {
         DraftRun.of(() -> new KeyDraft(doubted, ValueCodec.PLAIN, TimeToLive.MAX), List.of(lock));
 
     assertEquals(waitMillis, run.doubtAboutTime().toMillis());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"50, true", "5000, false"})
+  void aGuessCannotBothCountATtlAndJudgeAnExpirationThatIsNear(long inMillis, boolean needsRead) {
+    LoadedKey read =
+        Examples.read(Wanted.SMALL_MAP, Optional.empty(), List.of(), /* isWholeMap= */ true);
+    long now = read.snapshot().unixMillis();
+    KeyDraft draft = new KeyDraft(read.guessAt(now), ValueCodec.PLAIN, TimeToLive.MAX);
+
+    draft.single().set(Bytes.empty(), Duration.ofMinutes(1));
+    draft.map().field("f").set(Bytes.empty(), Expiration.ofUnixMillis(now + inMillis));
+
+    assertEquals(needsRead, draft.missing().isPresent());
   }
 
   @Test
