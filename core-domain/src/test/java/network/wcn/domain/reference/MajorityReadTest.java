@@ -85,6 +85,18 @@ class MajorityReadTest {
   }
 
   @Test
+  void aClockThatIsAheadDoesNotOutvoteAFieldInAPage() {
+    ReplicaGroup group = new ReplicaGroup();
+    group.replicas.useCompatibleMode();
+    group.store(field("f"), VALUE, 2, 3, 4);
+    group.replicas.clocksAheadMillis.put(2, Integer.MAX_VALUE);
+
+    group.begin(new Operation.HCard(MAP));
+    group.settle();
+    assertEquals(new Answer.Cardinality(1), group.answer());
+  }
+
+  @Test
   void aMapIsCountedByItsFieldsWhenReplicasHaveMissedDifferentDeletions() {
     ReplicaGroup group = new ReplicaGroup();
     group.replicas.useCompatibleMode(0, 1, 2, 3, 4);

@@ -92,7 +92,15 @@ record PageCopy(long liveCount, Optional<MapPage> page, Optional<ReplicaMetadata
     return !isNative
         && page.isPresent()
         && page.equals(other.page)
-        && until().equals(other.until());
+        && until().equals(other.until())
+        && (digest.isEmpty()
+            || other.digest.isEmpty()
+            || digest.get().dead().agreesWith(other.digest.get().dead()));
+  }
+
+  /** Returns whether this copy may leave out a field only because its replica's clock is ahead. */
+  boolean hasDeadFields() {
+    return digest.filter(sent -> !sent.dead().sums().isEmpty()).isPresent();
   }
 
   /** Returns a copy on which a quorum agrees, with its page if one of them has sent that. */

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -184,10 +185,13 @@ final class PageMerge extends ParentCoordination {
     return undecided;
   }
 
-  /** In compatible mode, a field is absent if a majority does not list it. */
+  /**
+   * In compatible mode, a field is absent if a majority does not list it, whatever their clocks.
+   */
   private boolean isOutvoted(Collection<Set<Integer>> holders) {
     Set<Integer> lacking = new HashSet<>(copies.keySet());
     holders.forEach(lacking::removeAll);
+    lacking.removeIf(replica -> Objects.requireNonNull(copies.get(replica)).hasDeadFields());
     return !context.isNative() && quorum.isReachedBy(lacking);
   }
 
