@@ -14,6 +14,9 @@ import java.util.Optional;
  * @param shortensTtls whether a TTL above {@code maxTtl} is capped instead of rejected
  */
 public record TtlPolicy(Duration defaultTtl, Duration maxTtl, boolean shortensTtls) {
+  /** How far an expiration may exceed the maximum TTL, because its writer's clock is ahead. */
+  public static final long LEEWAY_SECONDS = 120;
+
   /**
    * Returns whether a record may be stored without a TTL: either the network keeps it forever, or
    * somebody has chosen the default TTL.
@@ -37,10 +40,9 @@ public record TtlPolicy(Duration defaultTtl, Duration maxTtl, boolean shortensTt
     return expirationAfter(maxTtl, nowUnixMillis);
   }
 
-  /** Returns whether no difference between clocks explains why this exceeds the maximum. */
-  public boolean isFarTooLate(Expiration expiration, long nowUnixMillis) {
-    return expiration.unixSeconds()
-        > latest(nowUnixMillis).unixSeconds() + Retention.LEEWAY_SECONDS;
+  /** Returns whether {@code wanted} exceeds the maximum by more than clocks may differ. */
+  public static boolean isFarAfter(Expiration wanted, Expiration maxExpiration) {
+    return wanted.unixSeconds() - maxExpiration.unixSeconds() > LEEWAY_SECONDS;
   }
 
   /** Returns what is stored for a writer that asks for {@code wanted}, or empty to reject it. */

@@ -578,7 +578,7 @@ public final class Store {
 
   /** Returns the expiration of a rewritten record. Its TTL may be from before a lower maximum. */
   Expiration kept(Expiration expiration) {
-    return expiration.isExplicit() && ttlPolicy().isFarTooLate(expiration, nowUnixMillis())
+    return expiration.isExplicit() && TtlPolicy.isFarAfter(expiration, latestExpiration())
         ? grant(expiration)
         : cappedAt(nowUnixMillis(), expiration);
   }

@@ -229,8 +229,7 @@ public final class KeyDraft {
         wanted.isDefault()
             && (old.filter(wanted::equals).isPresent()
                 || (mapExpiration.isExplicit() && mapExpiration.equals(wanted)));
-    long excessSeconds = wanted.unixSeconds() - maxExpiration.unixSeconds();
-    if (!isExistingDefault && excessSeconds > RequestLimits.DEFAULT.ttlLeewaySeconds()) {
+    if (!isExistingDefault && TtlPolicy.isFarAfter(wanted, maxExpiration)) {
       throw new TtlTooLongException(maxTtl);
     }
     return wanted.isExplicit() ? maxExpiration : Expiration.ofDefault(maxExpiration.unixSeconds());

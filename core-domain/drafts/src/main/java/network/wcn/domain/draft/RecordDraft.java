@@ -105,6 +105,7 @@ public final class RecordDraft {
   }
 
   private void write(Expiration wanted, Function<Expiration, KeyChange.Edit> edit) {
+    // A record that keeps its expiration is live, and the update's condition checks that.
     boolean isKept =
         current().filter(old -> old.expiration().unixMillis() == wanted.unixMillis()).isPresent();
     if (!isKept && draft.isPast(wanted)) {

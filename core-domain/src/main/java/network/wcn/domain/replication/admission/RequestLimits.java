@@ -11,6 +11,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.TimeToLive;
+import network.wcn.domain.record.TtlPolicy;
 import network.wcn.domain.replication.ReplicaRequest;
 
 /**
@@ -54,7 +55,7 @@ public record RequestLimits(
           TimeToLive.MAX.toSeconds(),
           CLIENT_LEEWAY_SECONDS,
           Retention.TOMBSTONE_TTL_SECONDS - 2 * 3_600,
-          CLIENT_LEEWAY_SECONDS);
+          TtlPolicy.LEEWAY_SECONDS);
 
   /**
    * As {@link #DEFAULT}, but with versions of any age, because clients of a verified namespace do
