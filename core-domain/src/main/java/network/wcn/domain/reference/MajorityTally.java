@@ -9,13 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
 /**
  * Counts the sources of a copy in compatible mode. A value is stored only once a majority of the
- * replicas has sent it with the same expiration, as in a read.
+ * replicas has sent it with the same expiration, as in a read. A tombstone is stored once a
+ * majority has sent no value, because an older write can still arrive.
  *
  * <p>A key is <em>disputed</em> if a majority has a value for it, but no majority has the same one.
  * A failed write on top of an acknowledged one leaves that. The copy must not leave such a key out,
@@ -50,7 +52,8 @@ public final class MajorityTally {
   @CanIgnoreReturnValue
   public boolean add(int pass, long keyHash, StoredRecord record) {
     if (!record.isLive(nowUnixSeconds)) {
-      return false;
+      return record.header().kind() == PayloadKind.TOMBSTONE
+          && pass + 1 - holderCount(keyHash) >= majority;
     }
     if (record.header().version().unixSeconds() >= nowUnixSeconds) {
       written.add(keyHash);

@@ -87,6 +87,10 @@ class ShardCopyTest {
 
   /** Returns the live record that our database ends with. */
   private Optional<StoredRecord> afterCopy(Purpose purpose, String replicas) {
+    return storedAfterCopy(purpose, replicas).filter(record -> record.isLive(NOW));
+  }
+
+  private Optional<StoredRecord> storedAfterCopy(Purpose purpose, String replicas) {
     ShardCopy copy = copy(purpose, replicas.length() - 1);
     Optional<StoredRecord> own = record(replicas.charAt(0));
     for (var next = copy.nextPass(); next.isPresent(); next = copy.nextPass()) {
@@ -105,7 +109,7 @@ class ShardCopyTest {
       }
     }
     problem = copy.problem();
-    return own.filter(record -> record.isLive(NOW));
+    return own;
   }
 
   @ParameterizedTest(name = "{3}")
@@ -150,6 +154,22 @@ class ShardCopyTest {
 
     assertEquals(record(expected), afterCopy(purpose, replicas), why);
     assertEquals(isUndecided, problem.isPresent(), why);
+  }
+
+  @ParameterizedTest(name = "{3}")
+  @CsvSource({
+    "JOIN,   -xxxoo, x, a joiner gets a delete that a majority has",
+    "JOIN,   -oxxox, x, in whatever order",
+    "JOIN,   -o--xo, x, also if the reference has dropped its tombstones",
+    "JOIN,   -xxooo, o, but not one that is outvoted",
+    "STAY,   -xx,    x, a replica that stays has a vote",
+    "REFILL, oxxx,   x, a restored database gets the delete",
+  })
+  void inCompatibleModeACopyKeepsATombstoneThatStopsALateWrite(
+      Purpose purpose, String replicas, char expected, String why) {
+    isNative = false;
+
+    assertEquals(record(expected), storedAfterCopy(purpose, replicas), why);
   }
 
   @ParameterizedTest(name = "{4}")
