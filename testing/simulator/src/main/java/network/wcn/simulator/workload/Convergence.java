@@ -1,6 +1,5 @@
 package network.wcn.simulator.workload;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -9,10 +8,10 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.simulator.world.Scenario;
-import network.wcn.simulator.world.SimulatedDatabase;
 import network.wcn.simulator.world.SimulatedNode;
 import network.wcn.simulator.world.World;
 
@@ -57,16 +56,13 @@ public final class Convergence {
   private Optional<String> findDifference(RecordKey key, Scenario.ReadKind readKind) {
     SimulatedNode anyNode = world.operator(0).nodes.getFirst();
     List<Integer> replicas = anyNode.view().primaryReplicas(ShardId.of(key.key())).slots();
-    List<Object> states = new ArrayList<>();
-    for (int replica : replicas) {
-      states.add(comparableState(world.operator(replica).database, key, readKind));
-    }
-    // In compatible mode a read spreads only what a majority holds, and otherwise fails.
-    boolean isRepaired =
-        !history.isMixed()
-            || states.stream()
-                .anyMatch(state -> Collections.frequency(states, state) > states.size() / 2);
-    return !isRepaired || states.stream().distinct().count() == 1
+    List<Optional<StoredRecord>> copies =
+        replicas.stream().map(slot -> world.operator(slot).database.store.read(key)).toList();
+    boolean areRepaired =
+        history.isMixed()
+            ? followMajority(copies.stream().map(this::liveRecordOf).toList())
+            : copies.stream().map(copy -> comparableState(copy, readKind)).distinct().count() == 1;
+    return areRepaired
         ? Optional.empty()
         : Optional.of(
             "Replicas "
@@ -76,15 +72,31 @@ public final class Convergence {
                 + " after reads by "
                 + readKind
                 + ": "
-                + states);
+                + copies);
   }
 
-  private Object comparableState(
-      SimulatedDatabase database, RecordKey key, Scenario.ReadKind readKind) {
-    Optional<StoredRecord> stored = database.store.read(key);
-    if (history.isMixed()) {
-      return stored.flatMap(record -> LiveRecord.of(record, nowUnixSeconds));
-    }
+  /**
+   * In compatible mode a read spreads only what a majority holds, and otherwise fails. It leaves a
+   * minority's higher version to the full repair, because that may be a write in flight.
+   */
+  private static boolean followMajority(List<Optional<LiveRecord>> copies) {
+    return copies.stream()
+        .filter(agreed -> Collections.frequency(copies, agreed) > copies.size() / 2)
+        .allMatch(agreed ->
+            copies.stream()
+                .allMatch(
+                    copy -> copy.equals(agreed) || versionOf(copy).isAfter(versionOf(agreed))));
+  }
+
+  private Optional<LiveRecord> liveRecordOf(Optional<StoredRecord> copy) {
+    return copy.flatMap(record -> LiveRecord.of(record, nowUnixSeconds));
+  }
+
+  private static RecordVersion versionOf(Optional<LiveRecord> copy) {
+    return copy.map(LiveRecord::version).orElse(RecordVersion.NONE);
+  }
+
+  private Object comparableState(Optional<StoredRecord> stored, Scenario.ReadKind readKind) {
     Optional<RecordHeader> header =
         stored
             .map(StoredRecord::header)
