@@ -429,7 +429,7 @@ public final class Store {
    */
   void fixTtls() {
     if (scope instanceof OneKey(KeyDraft draft, _)) {
-      long _ = draft.nowUnixMillis();
+      draft.dependOnTime();
     }
   }
 

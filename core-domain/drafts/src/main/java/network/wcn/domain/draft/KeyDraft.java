@@ -97,7 +97,13 @@ public final class KeyDraft {
 
   /** Returns the time of the network, which is fixed for this draft. The update needs a read. */
   public long nowUnixMillis() {
-    return reads.useTime();
+    dependOnTime();
+    return reads.unixMillis();
+  }
+
+  /** Makes the update's result depend on the time, which must then come from a read. */
+  public void dependOnTime() {
+    reads.dependOnTime();
   }
 
   /**

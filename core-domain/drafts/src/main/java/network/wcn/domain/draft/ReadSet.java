@@ -87,11 +87,9 @@ final class ReadSet {
     return snapshot.unixMillis();
   }
 
-  /** Returns the time, on which the update's result then depends. It must come from a quorum. */
-  long useTime() {
+  void dependOnTime() {
     requireRead();
     usesTime = true;
-    return unixMillis();
   }
 
   Duration doubtAboutTime() {

@@ -59,7 +59,7 @@ public final class StepTime {
 
   /** Returns the time of a run on {@code draft}. Later steps on that draft get later times. */
   public long on(KeyDraft draft, LongSupplier clock) {
-    long unused = draft.nowUnixMillis();
+    draft.dependOnTime();
     long earliest = draft.lastStepUnixMicros + 1;
     observe(
         draft.reads.peekAll(), unixMicros < earliest, () -> Math.max(earliest, clock.getAsLong()));
