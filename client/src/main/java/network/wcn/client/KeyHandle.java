@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.client.internal.operation.NamespaceOperations;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.draft.DraftRun;
@@ -93,6 +94,15 @@ public final class KeyHandle {
       Function<KeyDraft, T> function) {
     LastResult<T> last = new LastResult<>(function);
     return operations.updateKey(key, wanted, last).thenApply(last::getOrThrow);
+  }
+
+  /**
+   * Runs {@code reads} while atomic updates of the key wait, each for at most a second. This gives
+   * a long read of a busy key its chance, and guarantees nothing: compare the key's stamp before
+   * and after.
+   */
+  public <T> T pausingUpdates(Supplier<T> reads) {
+    return operations.pausingUpdates(key, reads);
   }
 
   /** Wraps a function, and keeps the result of its latest call. */

@@ -68,7 +68,7 @@ public record GatewaySettings(
                 "GATEWAY_ALLOW_NON_ATOMIC",
                 SettingType.FLAG,
                 "false",
-                "whether to run `RENAME`, and transactions on several keys, non-atomically"),
+                "whether to run `RENAME`, transactions on several keys, and whole reads of a large key that keeps changing, non-atomically"),
             /* separatesTypes= */ false,
             in.optional(
                 "GATEWAY_NEAREST_READS",

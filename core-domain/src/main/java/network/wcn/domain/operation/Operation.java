@@ -356,12 +356,17 @@ public sealed interface Operation {
 
     /** Returns the request that completes the update {@code id}, or cancels it permanently. */
     public static UpdateKey settling(MapKey key, UpdateId id) {
+      return claiming(key, id, new Turn(id.time(), 0));
+    }
+
+    /** Returns a request that never applies, and so only claims a turn. */
+    public static UpdateKey claiming(MapKey key, UpdateId id, Turn turn) {
       KeySelection selection = KeySelection.of(key);
       return new UpdateKey(
           new KeyCondition(selection, 0, false, id.time().micros() / 1_000),
           KeyChange.none(selection),
           id,
-          new Turn(id.time(), 0));
+          turn);
     }
 
     @Override

@@ -46,15 +46,41 @@ final class AtomicCommands {
     return command.withHandler((store, arguments) -> run(command, store, arguments));
   }
 
+  /** Returns the handler for a command that replies with a whole hash or set, as of one moment. */
+  static Command.Handler ofSnapshot(
+      KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
+    return ofContent(
+        type,
+        wanted,
+        read,
+        (store, arguments) ->
+            PagedReads.snapshot(
+                store,
+                arguments.key(),
+                metered -> read.apply(metered, pagesOf(type, metered, arguments))));
+  }
+
   /**
-   * Returns the handler for a command that reads a whole hash or set. The read is atomic if the key
-   * fits into one step, and otherwise proceeds page by page.
+   * Returns the handler for a command that samples or counts a hash or set. The read is atomic if
+   * the key fits into one step, and otherwise proceeds page by page.
    */
   static Command.Handler ofContent(
       KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
+    return ofContent(
+        type,
+        wanted,
+        read,
+        (store, arguments) -> read.apply(store, pagesOf(type, store, arguments)));
+  }
+
+  private static Command.Handler ofContent(
+      KeyType type,
+      Wanted wanted,
+      BiFunction<Store, HashContent, Reply> read,
+      Command.Handler ofLarge) {
     return (store, arguments) -> {
       if (sizeIfStillLarge(store, arguments).isPresent()) {
-        return read.apply(store, pagesOf(type, store, arguments));
+        return ofLarge.run(store, arguments);
       }
       try {
         return store.read(
@@ -62,7 +88,7 @@ final class AtomicCommands {
       } catch (KeyTooLargeException e) {
         store.rethrowInStep(e);
         store.largeMaps().add(store.storedHash(arguments.key()));
-        return read.apply(store, pagesOf(type, store, arguments));
+        return ofLarge.run(store, arguments);
       }
     };
   }

@@ -263,7 +263,7 @@ final class Commands {
 
   private static Command content(
       String name, KeyType type, Wanted wanted, BiFunction<Store, HashContent, Reply> read) {
-    Command.Handler handler = AtomicCommands.ofContent(type, wanted, read);
+    Command.Handler handler = AtomicCommands.ofSnapshot(type, wanted, read);
     return reading(name, 2, FIRST, wanted, type == KeyType.HASH ? checkedOnMiss(handler) : handler);
   }
 }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import network.wcn.client.KeyPage;
 import network.wcn.client.OperationException;
 import network.wcn.client.internal.Failures;
@@ -40,9 +41,12 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Turn;
+import network.wcn.domain.operation.UpdateId;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.replication.admission.RequestLimits;
 import network.wcn.domain.watch.Watch;
 import network.wcn.wire.encryption.RecordCipher;
@@ -230,6 +234,24 @@ public final class NamespaceOperations {
             && run.outcomes().getFirst().failure().orElse(null) instanceof DamagedSortedSetException
         ? majority.get().readKey(key, wanted, function)
         : run;
+  }
+
+  /** Runs {@code reads} while this client has the key's {@link Turn}, if it gets that. Blocks. */
+  public <T> T pausingUpdates(Bytes key, Supplier<T> reads) {
+    RecordVersion since = clock().nextVersion(single(key));
+    claimTurn(key, new Turn(since, Turn.MAX_HOLD_MILLIS));
+    try {
+      return reads.get();
+    } finally {
+      claimTurn(key, new Turn(since, /* holdMillis= */ 1));
+    }
+  }
+
+  private void claimTurn(Bytes key, Turn turn) {
+    UpdateId id = updates().nextClaimId(clock().nextVersion(single(key)));
+    Operation claim = Operation.UpdateKey.claiming(new MapKey(namespace, key), id, turn);
+    // A turn only delays others, so nothing depends on its success.
+    Futures.await(sender().run(() -> claim).handle((answer, failure) -> true));
   }
 
   /** Returns a new sender of ordered updates. */

@@ -132,4 +132,11 @@ public final class UpdateQueues {
   UpdateId nextUpdateId(RecordVersion time) {
     return new UpdateId(clientId, sequence.incrementAndGet(), time);
   }
+
+  /**
+   * A claim bypasses the key's queue, so it must not replace the outcome of an update in flight.
+   */
+  UpdateId nextClaimId(RecordVersion time) {
+    return new UpdateId(~clientId, sequence.incrementAndGet(), time);
+  }
 }
