@@ -190,10 +190,11 @@ public final class Arbitraries {
             list(3, this::entry),
             oneOf(List.of(KeyView.End.values())),
             dead,
+            coin(),
             u64());
     var promise =
         new ReplicaMetadata.Promise(
-            status, optional(this::bytes), optional(() -> view), version, u64());
+            status, optional(this::bytes), optional(() -> view), version, version, u64());
     return oneOf(
         List.of(
             new ReplicaMetadata.OfPage(u64(), u64(), optional(this::bytes), dead, fields, u64()),

@@ -35,8 +35,6 @@ public record GcCutoff(long expirySeconds, long tombstoneSeconds) {
     if (verdict != Retention.Verdict.REMOVE || Retention.isDayOld(header, tombstoneSeconds)) {
       return verdict;
     }
-    return header.kind() == PayloadKind.VALUE
-        ? Retention.Verdict.DROP_PAYLOAD
-        : Retention.Verdict.KEEP;
+    return Retention.expires(header) ? Retention.Verdict.DROP_PAYLOAD : Retention.Verdict.KEEP;
   }
 }

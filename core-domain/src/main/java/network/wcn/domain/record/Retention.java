@@ -49,6 +49,13 @@ public record Retention(long maxTtlSeconds) {
    */
   public static final Retention STANDARD = new Retention(Expiration.NEVER.unixSeconds());
 
+  /**
+   * The expiration of a value that is kept as long as a tombstone. It is later than any that a
+   * client may write.
+   */
+  public static final Expiration WITH_TOMBSTONES =
+      new Expiration(Expiration.NEVER.unixSeconds() + 1);
+
   /** A special GC time that disables GC: no record may be removed. */
   public static final long FORGET_NOTHING = -1;
 
@@ -97,10 +104,15 @@ public record Retention(long maxTtlSeconds) {
           "the time for tombstone GC must not be before 1970: " + nowUnixSeconds);
     }
 
-    if (header.kind() == PayloadKind.VALUE) {
+    if (expires(header)) {
       return verdictOnValue(header, nowUnixSeconds);
     }
     return isDayOld(header, nowUnixSeconds) ? Verdict.REMOVE : Verdict.KEEP;
+  }
+
+  /** Returns whether a record is a value that its expiration ends. */
+  static boolean expires(RecordHeader header) {
+    return header.kind() == PayloadKind.VALUE && !header.expiration().equals(WITH_TOMBSTONES);
   }
 
   private Verdict verdictOnValue(RecordHeader header, long now) {

@@ -31,6 +31,7 @@ import network.wcn.domain.record.StoredRecord;
  * @param leading the first live fields, with {@linkplain MapState#atomicExpirationOf their own or
  *     inherited} expirations
  * @param dead the fields that the scan has skipped
+ * @param hasExpiredFields whether some of those are values whose own TTL has passed
  * @param lastExpiredMillis the latest expiration that this view takes to have passed; 0 for none
  */
 public record KeyView(
@@ -39,6 +40,7 @@ public record KeyView(
     List<MapEntry> leading,
     End end,
     DeadFields dead,
+    boolean hasExpiredFields,
     long lastExpiredMillis) {
   /** This many records count as part of a response's fixed overhead. */
   private static final int RECORDS_IN_FIXED_OVERHEAD = 3;
@@ -89,6 +91,7 @@ public record KeyView(
         selection.probes() ? leading : leading.stream().map(KeyView::digestOf).toList(),
         end,
         dead,
+        hasExpiredFields,
         lastExpiredMillis);
   }
 
@@ -142,6 +145,11 @@ public record KeyView(
         || named.stream()
             .flatMap(Optional::stream)
             .anyMatch(record -> isExpiredValue(record.header(), unixMillis));
+  }
+
+  /** Returns whether the map is empty only because the TTLs of its last fields have passed. */
+  public boolean hasOnlyExpiredFields() {
+    return hasExpiredFields && leading.isEmpty() && end == End.END_OF_MAP;
   }
 
   /** Returns whether a record is a value whose own TTL has passed. */

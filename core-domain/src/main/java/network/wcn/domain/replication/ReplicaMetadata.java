@@ -89,12 +89,14 @@ public sealed interface ReplicaMetadata {
    * @param log the log that it has accepted last, in its stored form
    * @param view empty if it is too large
    * @param horizon requests up to this time may have been decided outside the log
+   * @param lapsedBefore no log with a lower ballot has to be completed once it is an hour old
    */
   record Promise(
       LogStatus status,
       Optional<Bytes> log,
       Optional<KeyView> view,
       RecordVersion horizon,
+      RecordVersion lapsedBefore,
       long clockUnixMillis) {}
 
   /**

@@ -45,6 +45,7 @@ final class KeyViewCodec {
     out.list(view.leading(), KeyCodec::writeEntry);
     out.variant(ENDS.indexOf(view.end()));
     writeDead(out, view.dead());
+    out.bool(view.hasExpiredFields());
     out.u64(view.lastExpiredMillis());
   }
 
@@ -55,6 +56,7 @@ final class KeyViewCodec {
         KeyCodec.boundedList(in, KeyCodec::readEntry),
         ENDS.get(in.variant(ENDS.size())),
         readDead(in),
+        in.bool(),
         in.u64());
   }
 
@@ -93,6 +95,7 @@ final class KeyViewCodec {
     out.option(promise.log(), PostcardWriter::bytes);
     out.option(promise.view(), KeyViewCodec::writeView);
     out.u64(promise.horizon().micros());
+    out.u64(promise.lapsedBefore().micros());
     out.u64(promise.clockUnixMillis());
   }
 
@@ -101,6 +104,7 @@ final class KeyViewCodec {
         readStatus(in),
         in.option(PostcardReader::bytes),
         in.option(KeyViewCodec::readView),
+        RecordCodec.readVersion(in),
         RecordCodec.readVersion(in),
         in.u64());
   }

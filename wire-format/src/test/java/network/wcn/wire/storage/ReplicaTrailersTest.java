@@ -115,16 +115,22 @@ class ReplicaTrailersTest {
             List.of(),
             KeyView.End.END_OF_MAP,
             DeadFields.NONE,
+            /* hasExpiredFields= */ true,
             6);
     String statusHex = "05 01 03";
-    String viewHex = "00 01 01 01090705 00 0176 00 01 0000 06";
+    String viewHex = "00 01 01 01090705 00 0176 00 01 0000 01 06";
     var promise =
         new ReplicaMetadata.Promise(
-            status, Optional.of(Bytes.fromHex("ab")), Optional.of(view), new RecordVersion(8), 42);
+            status,
+            Optional.of(Bytes.fromHex("ab")),
+            Optional.of(view),
+            new RecordVersion(8),
+            new RecordVersion(9),
+            42);
 
     assertRequest("0a 05 01 2a", new RequestTrailer.View(FIVE, Detail.HEADERS, 42));
     assertResponse(
-        "0e 00 01 01" + statusHex + "0101ab 01" + viewHex + "08 2a",
+        "0e 00 01 01" + statusHex + "0101ab 01" + viewHex + "08 09 2a",
         new ReplicaMetadata.Vote(RecordVersion.NONE, /* isComplete= */ true, Optional.of(promise)));
     assertResponse("0d" + viewHex + statusHex + "2a", new ReplicaMetadata.OfKey(view, status, 42));
   }

@@ -130,21 +130,28 @@ public final class KeyCoordination extends Proposer {
 
   @Override
   boolean lacksRequest(Promise promise) {
-    return logIn(promise, promise.clockUnixMillis())
+    return KeyLog.of(selection.key(), promise.log(), promise.clockUnixMillis() / 1_000)
         .filter(log -> step.id().flatMap(log::earlierAnswer).isEmpty())
         .isPresent();
   }
 
   @Override
-  ReplicaRequest acceptUnchanged(Promise promise) {
+  ReplicaRequest acceptUnchanged(BallotRound votes) {
     return new ReplicaRequest.Accept(
         selection.key(),
         ballot(),
-        promise.log().orElseGet(() -> KeyLogFormat.encode(KeyLog.EMPTY)));
+        latestLog(votes, votes.clocks().passed())
+            .map(KeyLogFormat::encode)
+            .or(votes.latest().getValue()::log)
+            .orElseThrow());
   }
 
-  private Optional<KeyLog> logIn(Promise promise, long nowUnixMillis) {
-    return KeyLog.of(selection.key(), promise.log(), nowUnixMillis / 1_000);
+  private Optional<KeyLog> latestLog(BallotRound votes, long nowUnixMillis) {
+    Promise latest = votes.latest().getValue();
+    boolean mayBeOpen =
+        votes.promises().values().stream()
+            .noneMatch(promise -> promise.lapsedBefore().isAfter(latest.status().accepted()));
+    return KeyLog.of(selection.key(), latest.log(), nowUnixMillis / 1_000, mayBeOpen);
   }
 
   @Override
@@ -184,7 +191,7 @@ public final class KeyCoordination extends Proposer {
       return;
     }
     KeyTime time = KeyTime.of(clocks.passed(), clocks.reached(), decidedAtMillis);
-    Optional<KeyLog> latestLog = logIn(latest, time.nowMillis());
+    Optional<KeyLog> latestLog = latestLog(votes, time.nowMillis());
     if (latestLog.isEmpty() || !time.isKnown()) {
       refuse(
           time.isKnown()

@@ -41,6 +41,7 @@ final class KeyViewMerge {
   private final List<MapEntry> leading = new ArrayList<>();
   private Optional<StoredRecord> header = Optional.empty();
   private KeyView.End end = KeyView.End.ENOUGH;
+  private boolean hasExpiredFields;
   private long lastExpiredMillis;
   private long readBytes;
   private Consumer<KeyView> whenMerged = unused -> {};
@@ -77,6 +78,7 @@ final class KeyViewMerge {
             .toList();
     Optional<KeyView> first =
         views.stream().findFirst().filter(unused -> views.size() == sent.size());
+    hasExpiredFields = views.stream().anyMatch(KeyView::hasExpiredFields);
     views.forEach(
         view -> lastExpiredMillis = Math.max(lastExpiredMillis, view.lastExpiredMillis()));
     if (first
@@ -166,7 +168,9 @@ final class KeyViewMerge {
     MapHeader mapHeader = MapHeader.of(header);
     // Index 0 is the key's single record, which is not a field.
     named.subList(1, named.size()).replaceAll(mapHeader::appliedTo);
-    KeyView view = new KeyView(header, named, leading, end, DeadFields.NONE, lastExpiredMillis);
+    KeyView view =
+        new KeyView(
+            header, named, leading, end, DeadFields.NONE, hasExpiredFields, lastExpiredMillis);
     if (view.sizeBytes() > RequestLimits.MAX_RECORD_BYTES) {
       parent.refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
     } else {

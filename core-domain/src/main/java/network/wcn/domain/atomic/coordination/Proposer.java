@@ -159,8 +159,8 @@ abstract class Proposer extends ParentCoordination {
   /** Returns whether an acceptor's state shows that it has not accepted the request. */
   abstract boolean lacksRequest(ReplicaMetadata.Promise promise);
 
-  /** Returns an accept request that proposes the acceptor's log again, unchanged. */
-  abstract ReplicaRequest acceptUnchanged(ReplicaMetadata.Promise promise);
+  /** Returns an accept request that proposes the latest of these logs again, unchanged. */
+  abstract ReplicaRequest acceptUnchanged(BallotRound promises);
 
   final RecordVersion ballot() {
     return KeyLog.ballotFrom(ballot);
@@ -295,8 +295,7 @@ abstract class Proposer extends ParentCoordination {
   private void proposeWithdrawal(BallotRound promises) {
     state =
         new AcceptingWithdrawal(
-            askForVotes(
-                acceptUnchanged(promises.latest().getValue()), promises.promises().keySet()));
+            askForVotes(acceptUnchanged(promises), promises.promises().keySet()));
   }
 
   /** Ignores the replies to earlier rounds, while nested steps run. */

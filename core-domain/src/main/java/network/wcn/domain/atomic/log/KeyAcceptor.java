@@ -90,6 +90,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
     Optional<Bytes> encoded = KeyLog.encodedIn(state);
     Optional<KeyLog> log =
         encoded.isEmpty() ? Optional.of(KeyLog.EMPTY) : KeyLogFormat.decode(key, encoded.get());
+    long gcHorizonSeconds = database.gcHorizonSeconds().getAsLong();
     var promise =
         new ReplicaMetadata.Promise(
             new LogStatus(
@@ -103,13 +104,14 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
                     prepare.selection(),
                     prepare.detail(),
                     prepare.viewUnixMillis(),
-                    database.gcHorizonSeconds().getAsLong(),
+                    gcHorizonSeconds,
                     MAX_DEAD_FIELDS)
                 .read(records, RequestLimits.MAX_RECORD_BYTES - encoded.map(Bytes::size).orElse(0)),
             RecordLogs.horizonOf(prepare.selection(), prepare.detail(), records),
+            KeyLog.lapsedBefore(state, gcHorizonSeconds, clockUnixMillis / 1_000),
             clockUnixMillis);
     return new Result(
-        Map.of(KeyLog.promiseKey(key), recordOf(Bytes.empty())),
+        Map.of(KeyLog.promiseKey(key), recordOf(KeyLog.EMPTY, Bytes.empty())),
         vote(RecordVersion.NONE, Optional.of(promise)));
   }
 
@@ -123,8 +125,9 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
         return committed;
       }
     }
+    KeyLog log = KeyLogFormat.decode(accept.key(), accept.log()).orElse(KeyLog.EMPTY);
     return new Result(
-        Map.of(KeyLog.stateKey(accept.key()), recordOf(accept.log())),
+        Map.of(KeyLog.stateKey(accept.key()), recordOf(log, accept.log())),
         vote(RecordVersion.NONE, Optional.empty()));
   }
 
@@ -136,7 +139,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
     if (log.isEmpty()) {
       return new Result(Map.of(), StorageResponse.of(Refusal.invalid("the log is unreadable")));
     }
-    return commit(request.key(), log.get(), recordOf(encodedLog), stored)
+    return commit(request.key(), log.get(), recordOf(log.get(), encodedLog), stored)
         .map(incoming -> new Result(incoming, ReplicaMessages.COMMITTED))
         .orElseGet(
             () -> new Result(Map.of(), StorageResponse.of(Refusal.Kind.LACKS_VALUE.refusal())));
@@ -160,7 +163,7 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
     return Optional.of(incoming);
   }
 
-  private StoredRecord recordOf(Bytes content) {
-    return KeyLog.recordOf(content, request.ballot(), clockUnixMillis);
+  private StoredRecord recordOf(KeyLog log, Bytes content) {
+    return log.recordOf(content, request.ballot(), clockUnixMillis);
   }
 }

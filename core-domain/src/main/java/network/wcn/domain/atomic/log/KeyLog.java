@@ -52,7 +52,11 @@ public record KeyLog(
   public static final KeyLog EMPTY =
       new KeyLog(Map.of(), 0, RecordVersion.NONE, List.of(), RecordVersion.NONE, Optional.empty());
 
-  /** How long a log outlives its last ballot, and how long its writes can still be committed. */
+  /**
+   * How long a log outlives its last ballot, and how long its writes can still be committed. Only
+   * {@linkplain #lapsedBefore evidence} ends several writes, because a minority may have stored
+   * them, and repair would then spread those that no later step has replaced.
+   */
   public static final long LIFETIME_SECONDS = Retention.PAYLOAD_GRACE_SECONDS;
 
   static final int MAX_OUTCOMES = 256;
@@ -128,23 +132,66 @@ public record KeyLog(
    * #EMPTY} if there is none, and an empty optional if it is unreadable.
    */
   public static Optional<KeyLog> of(MapKey key, Optional<Bytes> encoded, long now) {
+    return of(key, encoded, now, /* mayBeOpen= */ false);
+  }
+
+  /**
+   * Decodes a log of a key with several replicas.
+   *
+   * @param mayBeOpen whether no replica has shown that the log has {@linkplain #lapsedBefore
+   *     lapsed}
+   */
+  public static Optional<KeyLog> of(
+      MapKey key, Optional<Bytes> encoded, long now, boolean mayBeOpen) {
     return encoded.isEmpty()
         ? Optional.of(EMPTY)
-        : KeyLogFormat.decode(key, encoded.get()).map(log -> log.withoutObsoleteEntries(now));
+        : KeyLogFormat.decode(key, encoded.get())
+            .map(log -> log.withoutObsoleteEntries(now, mayBeOpen));
+  }
+
+  /**
+   * Returns the ballot before which a replica knows all logs to be complete or void: a later log
+   * has replaced them, or repair has spread what they have committed. That is known an hour before
+   * GC can remove the tombstone of a later delete.
+   *
+   * @param state the replica's record of the log, whose ballot remains once the log has expired
+   * @param gcHorizonSeconds 0 while that is unknown, as after a migration. Age then has to do
+   */
+  static RecordVersion lapsedBefore(Optional<StoredRecord> state, long gcHorizonSeconds, long now) {
+    long seconds =
+        (gcHorizonSeconds == 0 ? now : gcHorizonSeconds)
+            - Retention.TOMBSTONE_TTL_SECONDS
+            + LIFETIME_SECONDS;
+    return state
+        .map(record -> record.header().version())
+        .orElse(RecordVersion.NONE)
+        .max(new RecordVersion(Math.max(0, seconds) * 1_000_000));
   }
 
   /**
    * Drops old writes, which must not outlive the tombstone of a later delete. Also drops requests
    * from a time when the clocks were far ahead, which would make all later ones look too old.
    */
-  private KeyLog withoutObsoleteEntries(long now) {
+  private KeyLog withoutObsoleteEntries(long now, boolean mayBeOpen) {
     return new KeyLog(
-        decidedAtMillis / 1_000 + LIFETIME_SECONDS <= now ? Map.of() : writes,
+        decidedAtMillis / 1_000 + LIFETIME_SECONDS <= now ? lateWrites(mayBeOpen) : writes,
         decidedAtMillis,
         latest,
         outcomes.stream().filter(each -> !FutureVersions.isFarAhead(each.id.time(), now)).toList(),
         FutureVersions.isFarAhead(horizon, now) ? RecordVersion.NONE : horizon,
         turn);
+  }
+
+  /** A renewal cannot be completed late, because GC may have dropped its value. */
+  private Map<RecordKey, StoredRecord> lateWrites(boolean mayBeOpen) {
+    Map<RecordKey, StoredRecord> late =
+        new LinkedHashMap<>(mayBeOpen && canTear() ? writes : Map.of());
+    late.values().removeIf(StoredRecord::isTtlChange);
+    return late;
+  }
+
+  private boolean canTear() {
+    return writes.size() > 1;
   }
 
   /**
@@ -155,13 +202,16 @@ public record KeyLog(
   }
 
   /**
-   * Returns one of an acceptor's records. It is kept for an hour by the ballot and by the given
-   * clock.
+   * Returns an acceptor's record with the {@code content} that stands for this log. Its lifetime
+   * counts from the ballot and from the given clock.
    */
-  static StoredRecord recordOf(Bytes content, RecordVersion ballot, long nowUnixMillis) {
+  StoredRecord recordOf(Bytes content, RecordVersion ballot, long nowUnixMillis) {
     return StoredRecord.value(
         content,
-        new Expiration(Math.max(ballot.unixSeconds(), nowUnixMillis / 1_000) + LIFETIME_SECONDS),
+        canTear()
+            ? Retention.WITH_TOMBSTONES
+            : new Expiration(
+                Math.max(ballot.unixSeconds(), nowUnixMillis / 1_000) + LIFETIME_SECONDS),
         ballot);
   }
 

@@ -37,10 +37,14 @@ public final class KeyReads {
     }
     RecordReader records = database.records();
     RecordKey stateKey = KeyLog.stateKey(selection.key());
+    long now = request.viewUnixMillis() / 1_000;
+    long gcHorizonSeconds = database.gcHorizonSeconds().getAsLong();
+    RecordVersion lapsedBefore = KeyLog.lapsedBefore(Optional.empty(), gcHorizonSeconds, now);
     for (int attempt = 1; ; attempt++) {
       Optional<StoredRecord> state = records.read(stateKey);
-      Optional<KeyLog> log =
-          KeyLog.of(selection.key(), KeyLog.encodedIn(state), request.viewUnixMillis() / 1_000);
+      boolean mayBeOpen =
+          state.filter(record -> !lapsedBefore.isAfter(record.header().version())).isPresent();
+      Optional<KeyLog> log = KeyLog.of(selection.key(), KeyLog.encodedIn(state), now, mayBeOpen);
       // If all of the log's writes are stored before the read, the read sees all of them.
       boolean wereAllStored =
           log.filter(known ->
@@ -52,7 +56,7 @@ public final class KeyReads {
                   selection,
                   request.detail(),
                   request.viewUnixMillis(),
-                  database.gcHorizonSeconds().getAsLong(),
+                  gcHorizonSeconds,
                   database.limits().maxCounted())
               .read(records, RequestLimits.MAX_RECORD_BYTES);
       if (view.isEmpty()) {
@@ -63,10 +67,11 @@ public final class KeyReads {
       Optional<RecordHeader> stateAfterRead = records.readHeader(stateKey);
       boolean isStable = stateAfterRead.equals(state.map(StoredRecord::header));
       if (isStable || attempt == MAX_ATTEMPTS) {
-        // An expired log counts as none, because its writes are too old to be committed.
+        // An expired or lapsed log counts as none, because its writes are too old to be committed.
         RecordVersion accepted =
             stateAfterRead
-                .filter(header -> !isStable || header.isLiveAtMillis(request.viewUnixMillis()))
+                .filter(header ->
+                    !isStable || (mayBeOpen && header.isLiveAtMillis(request.viewUnixMillis())))
                 .map(RecordHeader::payloadVersion)
                 .orElse(RecordVersion.NONE);
         LogStatus status =

@@ -71,11 +71,12 @@ public record KeyTime(long nowMillis, long reachedMillis) {
 
   /**
    * Returns whether {@code view} may show an expiry that no step has recorded. An older one needs
-   * no record, because every update that saw it live has lapsed.
+   * no record, because every renewal that saw it live has lapsed.
    */
   public boolean needsDecision(KeyView view, long decidedAtMillis) {
     return doubtAbout(view).isPositive()
         || view.hasExpiredRecordAt(nowMillis)
+        || view.hasOnlyExpiredFields()
         || view.lastExpiredAt(nowMillis)
             > Math.max(decidedAtMillis, nowMillis - KeyLog.LIFETIME_SECONDS * 1_000);
   }

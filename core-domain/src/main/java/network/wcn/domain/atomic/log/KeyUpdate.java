@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import network.wcn.domain.map.FieldFilter;
 import network.wcn.domain.map.HeaderTtl;
+import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.map.MapType;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.KeyChange;
@@ -42,15 +43,21 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
     return request.refusalOfGrowth().isPresent() ? all.withValues(true) : all;
   }
 
-  /** A replacement deletes the map that it finds, and not the one that its client has assumed. */
+  /**
+   * A replacement deletes the map that it finds, and not the one that its client has assumed. Any
+   * update deletes a map of expired fields, or a clock correction would put them into its key.
+   */
   private static Optional<KeyChange.HeaderEdit> headerEdit(KeyChange change, KeyState state) {
-    if (!change.replacesKey()) {
-      return change.header();
-    }
     KeyView view = state.view();
+    if (!change.replacesKey()) {
+      return view.hasOnlyExpiredFields()
+          ? Optional.of(clearing(change, state.map().header()))
+          : change.header();
+    }
     boolean hasNoMap =
         view.end() == KeyView.End.END_OF_MAP
             && view.leading().isEmpty()
+            && !view.hasExpiredFields()
             && !state.map().header().type().needsHeader()
             && state.map().ttl().isEmpty();
     return hasNoMap
@@ -58,6 +65,14 @@ public record KeyUpdate(Operation.UpdateKey request) implements KeyStep {
         : Optional.of(
             new KeyChange.HeaderEdit(
                 MapType.HASH, Expiration.NEVER, /* clearsFields= */ true, Optional.empty()));
+  }
+
+  private static KeyChange.HeaderEdit clearing(KeyChange change, MapHeader stored) {
+    return new KeyChange.HeaderEdit(
+        change.header().map(KeyChange.HeaderEdit::type).orElse(stored.type()),
+        change.header().map(KeyChange.HeaderEdit::expiration).orElse(stored.expiration()),
+        /* clearsFields= */ true,
+        Optional.empty());
   }
 
   /** Returns the time that the request has assumed, unless that is far off. */

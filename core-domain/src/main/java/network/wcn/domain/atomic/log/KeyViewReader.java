@@ -109,6 +109,7 @@ final class KeyViewReader {
             leading,
             end,
             dead,
+            walk.hasExpiredFields(),
             Math.max(lastExpiredMillis, walk.lastExpiredMillis()));
     return Optional.of(view).filter(unused -> Math.max(sizeBytes, view.sizeBytes()) <= maxBytes);
   }

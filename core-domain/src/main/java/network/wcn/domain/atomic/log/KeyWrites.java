@@ -109,11 +109,23 @@ public final class KeyWrites {
         isWholeMapRead
             ? view.leading().stream().map(MapEntry::field).toList()
             : found.fields().keySet();
+    deleteExpired(found);
     names.forEach(name -> writes.put(key.field(name), StoredRecord.tombstone(floor)));
     // Index 0 is the single record.
     for (int i = 1; i < named.size(); i++) {
       writes.replace(named.get(i), tombstoneAfter(headerAt(i)));
     }
+  }
+
+  /** Deletes the expired values that a scan has found, so that no clock correction revives them. */
+  void deleteExpired(ScannedFields found) {
+    found
+        .fields()
+        .forEach((name, stored) -> {
+          if (KeyView.isExpiredValue(stored, state.nowMillis())) {
+            writes.putIfAbsent(key.field(name), tombstoneAfter(Optional.of(stored)));
+          }
+        });
   }
 
   /**

@@ -27,6 +27,7 @@ public final class FieldWalk implements RunVisitor {
   private final MapState map;
   private final long unixMillis;
   private final long firstPeriod;
+  private final long mapExpiredMillis;
   private final FieldVisitor ofLive;
   private final Predicate<StoredField> ofDead;
   private final BiPredicate<FieldRun, Boolean> ofRun;
@@ -57,7 +58,7 @@ public final class FieldWalk implements RunVisitor {
     this.firstPeriod = DeadFields.firstPeriodAt(gcHorizonSeconds);
     this.ofLive = ofLive;
     this.ofDead = ofDead;
-    this.lastExpiredMillis =
+    this.mapExpiredMillis =
         stored.hasExpired(unixMillis) ? stored.ttl().orElseThrow().expiration().unixMillis() : 0;
     header
         .filter(record -> !record.header().isLiveAtMillis(unixMillis))
@@ -141,7 +142,12 @@ public final class FieldWalk implements RunVisitor {
 
   /** Returns the latest expiration that has hidden a field, or 0. */
   public long lastExpiredMillis() {
-    return lastExpiredMillis;
+    return Math.max(mapExpiredMillis, lastExpiredMillis);
+  }
+
+  /** Returns whether the walk has passed a value whose own TTL has ended. */
+  public boolean hasExpiredFields() {
+    return lastExpiredMillis > 0;
   }
 
   /** Returns a hash of the map's header while that is in force. */

@@ -46,6 +46,7 @@ final class OneKey {
             List.of(),
             KeyView.End.END_OF_MAP,
             DeadFields.NONE,
+            /* hasExpiredFields= */ false,
             /* lastExpiredMillis= */ 0);
     return step.decide(
         KeyState.of(log, view, new KeyTime(millis, millis), horizon, /* isNative= */ true),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.disk.DiskBudget;
@@ -122,6 +123,42 @@ class FinalExpiryTest {
     assertThat(hash.store(renewal)).isFalse();
     assertThat(hasLease()).isFalse();
     assertThat(hash.hget("lease")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delete after listing", "find no map", "replace", "create a set"})
+  void aKeyThatWasEndedHasNoExpiredFieldsAfterAllClocksAreSetBack(String ending) {
+    if (!ending.equals("delete after listing")) {
+      hash.update(map -> List.of(DATA, OTHER).forEach(name -> map.field(name).delete()));
+    }
+    hash.replicas.now += TTL_SECONDS + 40;
+    switch (ending) {
+      case "delete after listing" ->
+          hash.update(map -> {
+            assertThat(map.names()).hasSize(2);
+            map.delete();
+          });
+      case "find no map" -> assertThat(hash.read(MapDraft::exists)).isFalse();
+      case "replace" ->
+          assertThat(hash.store(onEmptyKey(draft -> draft.replace(DATA, Expiration.NEVER))))
+              .isTrue();
+      default ->
+          assertThat(hash.store(onEmptyKey(draft -> draft.map().addMember(DATA, Expiration.NEVER))))
+              .isTrue();
+    }
+
+    hash.replicas.now -= TTL_SECONDS + 40;
+
+    assertThat(hash.hget("lease")).isEmpty();
+  }
+
+  /** Runs a function on the guess that the key does not exist, so that no read comes first. */
+  private KeyDraft onEmptyKey(Consumer<KeyDraft> function) {
+    ReplicatedMap empty = new ReplicatedMap();
+    empty.replicas.now = hash.replicas.now;
+    KeyDraft draft = empty.draft(Wanted.WHOLE_MAP, _ -> {});
+    function.accept(draft);
+    return draft;
   }
 
   @Test
