@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.record.Retention;
+import network.wcn.domain.repair.RepairHistory;
 
 /**
  * Decides when a database makes backups and which it keeps.
@@ -145,6 +146,17 @@ public record BackupPolicy(Duration interval, int retentionDays) {
    */
   public static boolean isTooOldToRestore(Instant createdAt, Instant now) {
     return Duration.between(createdAt, now).abs().toSeconds() >= Retention.TOMBSTONE_TTL_SECONDS;
+  }
+
+  /**
+   * Returns the time from which a backup's age counts. If its database had missed a round of
+   * repair, it may lack everything since that round was due.
+   *
+   * @param roundSeconds the latest round before the backup; 0 for a database without peers
+   */
+  public static Instant currentUntil(Instant createdAt, long roundSeconds) {
+    Instant due = Instant.ofEpochSecond(roundSeconds + RepairHistory.PERIOD_SECONDS);
+    return roundSeconds != 0 && due.isBefore(createdAt) ? due : createdAt;
   }
 
   /** Returns the free space that is needed to back up files of {@code sizeBytes}. */

@@ -28,7 +28,8 @@ import network.wcn.domain.replica.Loss;
  * <p>Any other replica has an <em>unaccepted</em> loss, and the rebuild waits for its owner.
  *
  * <p>Before such a rebuild ends, our database inherits the latest of those losses, so that later
- * rebuilds do not take what it lacks for deleted ({@link ShardCopy}).
+ * rebuilds do not take what it lacks for deleted ({@link ShardCopy}). That includes the start of a
+ * new network, because its machines may have been reinstalled, and get their backups later.
  */
 public final class LossSurvey {
   /** Stands for our own database where a slot is expected. */
@@ -132,12 +133,11 @@ public final class LossSurvey {
         loss.filter(known -> !isAccepted(known.cause(), mayHaveHadData)).isPresent();
     replica.latestLoss = loss.or(() -> replica.latestLoss);
     if (reply instanceof RepairReply.Status status) {
-      long restoredMicros =
-          loss.filter(known -> known.cause() == Loss.Cause.RESTORED)
+      long sinceMicros =
+          loss.filter(known -> isAccepted(known.cause(), mayHaveHadData))
               .map(Loss::sinceUnixMicros)
               .orElse(0L);
-      replica.acceptedLossMicros =
-          Math.max(restoredMicros, status.provenance().acceptedLossMicros());
+      replica.acceptedLossMicros = Math.max(sinceMicros, status.provenance().acceptedLossMicros());
     }
     if (poll.request() instanceof RepairRequest.InheritLoss(long sinceUnixMicros)) {
       inheritedLossMicros = sinceUnixMicros;

@@ -13,9 +13,13 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import network.wcn.domain.Bytes;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -47,11 +51,17 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * accepted loss on to the local database, and <b>a value is removed only if a majority has had it
  * since that loss</b>: it was written later, or a later round of repair has confirmed it.
  *
+ * <p>A late restore also loses the values of each key that an atomic step has decided on since that
+ * loss. The step has seen the key without them, so a mixture would be a state that never existed.
+ *
  * <p>Not thread-safe.
  *
  * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
  */
 public final class ShardCopy {
+  /** A value with an older version is not an atomic write in flight. */
+  private static final long MAX_BACKDATING_SECONDS = 600;
+
   private final List<Pass> passes = new ArrayList<>();
   private final Queue<Pass> remaining = new ArrayDeque<>();
   private final Attempt attempt;
@@ -59,6 +69,10 @@ public final class ShardCopy {
   private final boolean isNative;
   private final boolean sweeps;
   private final Set<Long> sentKeyHashes = new HashSet<>();
+
+  /** The hashes of the maps whose log has a ballot after {@link #lostUpTo}. */
+  private final Set<Long> decidedMapHashes = new HashSet<>();
+
   private final long nowUnixSeconds;
 
   /** The sources may have lost the values up to this version. */
@@ -259,7 +273,7 @@ public final class ShardCopy {
             && !key.namespace().equals(Namespace.OF_BALLOTS)
             && !key.namespace().equals(Namespace.OF_NODES);
     if (pass instanceof Pass.Sweep) {
-      return isPlain ? sweep(hash(key), record.header()) : Optional.empty();
+      return isPlain ? sweep(key, record.header()) : Optional.empty();
     }
     if (isWitness(pass) && !key.namespace().isVerified()) {
       return Optional.empty();
@@ -269,6 +283,10 @@ public final class ShardCopy {
     }
     if (sweeps) {
       sentKeyHashes.add(hash(key));
+      KeyLog.keyOf(key)
+          .filter(unused ->
+              isNative && !lostUpTo.isNone() && record.header().version().isAfter(lostUpTo))
+          .ifPresent(map -> decidedMapHashes.add(hash(map.namespace(), map.key()).getAsLong()));
     }
     boolean isKept =
         !isPlain
@@ -307,17 +325,25 @@ public final class ShardCopy {
    * A younger value may be a write in flight. Had it been deleted, the sources would have its
    * tombstone.
    */
-  private Optional<StoredRecord> sweep(long keyHash, RecordHeader local) {
+  private Optional<StoredRecord> sweep(RecordKey key, RecordHeader local) {
+    long keyHash = hash(key);
     tally.ifPresent(votes -> votes.addLocal(keyHash, local));
-    boolean isDeleted =
+    boolean isLacked =
         !sentKeyHashes.contains(keyHash)
             || tally.filter(votes -> votes.isOutvoted(keyHash)).isPresent();
-    return isDeleted
+    return isLacked
             && local.isLive(nowUnixSeconds)
-            && Retention.isDayOld(local, nowUnixSeconds)
-            && cannotHaveBeenLost(local)
+            && ((Retention.isDayOld(local, nowUnixSeconds) && cannotHaveBeenLost(local))
+                || isOfEarlierKey(key, local))
         ? Optional.of(StoredRecord.tombstone(local.version().next()))
         : Optional.empty();
+  }
+
+  private boolean isOfEarlierKey(RecordKey key, RecordHeader local) {
+    MapKey map = MapHeader.mapOf(key).orElseGet(() -> new MapKey(key.namespace(), key.key()));
+    return !local.version().isAfter(lostUpTo)
+        && local.version().unixSeconds() + MAX_BACKDATING_SECONDS < nowUnixSeconds
+        && decidedMapHashes.contains(hash(map.namespace(), map.key()).getAsLong());
   }
 
   private boolean cannotHaveBeenLost(RecordHeader local) {
@@ -354,12 +380,17 @@ public final class ShardCopy {
   }
 
   private static long hash(RecordKey key) {
-    HashStream64 stream = Hashing.xxh3_64().hashStream();
-    stream.putByteArray(key.namespace().toBytes().unsafeArray());
-    stream.putByteArray(key.key().unsafeArray());
+    HashStream64 stream = hash(key.namespace(), key.key());
     if (key instanceof RecordKey.Field field) {
       stream.putByteArray(field.field().unsafeArray());
     }
     return stream.getAsLong();
+  }
+
+  private static HashStream64 hash(Namespace namespace, Bytes key) {
+    return Hashing.xxh3_64()
+        .hashStream()
+        .putByteArray(namespace.toBytes().unsafeArray())
+        .putByteArray(key.unsafeArray());
   }
 }

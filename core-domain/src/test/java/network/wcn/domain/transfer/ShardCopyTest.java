@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardSet;
+import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -310,6 +313,33 @@ class ShardCopyTest {
         isRemoved,
         copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)).isPresent(),
         why);
+  }
+
+  @ParameterizedTest(name = "{3}")
+  @CsvSource({
+    "1, 3, true,  a step after the loss has seen the key without the restored value",
+    "4, 3, false, a step before it has not",
+    "1, 0, false, and a value that is younger than the loss may be in flight",
+  })
+  void aLateRestoreAddsNothingToAKeyThatAnAtomicStepHasDecidedOn(
+      long stepHoursAgo, long valueHoursAgo, boolean isRemoved, String why) {
+    MapKey map = new MapKey(KEY.namespace(), KEY.key());
+    ShardCopy copy = copy(Purpose.REFILL, 3);
+    var _ =
+        copy.readStatuses(
+            statusWith(Provenance.NONE), _ -> statusWith(new Provenance(microsAgo(2), 0, 0)));
+
+    var _ =
+        copy.toStore(
+            new ShardCopy.Pass.Copy(1), KeyLog.stateKey(map), valueAged(stepHoursAgo * HOUR));
+
+    for (RecordKey key : List.of(KEY, map.field(KEY.key()), MapHeader.keyOf(map))) {
+      assertEquals(
+          isRemoved,
+          copy.toStore(new ShardCopy.Pass.Sweep(), key, valueAged(valueHoursAgo * HOUR))
+              .isPresent(),
+          why);
+    }
   }
 
   @Test

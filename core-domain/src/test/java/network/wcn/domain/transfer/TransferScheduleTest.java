@@ -318,6 +318,18 @@ class TransferScheduleTest {
     assertEquals(Map.of(OWN, 9L), inheritedLosses);
   }
 
+  @Test
+  void theStartOfANewNetworkCountsAsALossBecauseItsMachinesMayGetOlderBackups() {
+    hasHadData = false;
+    Stream.of(OWN, 1, 2).forEach(slot -> losses.put(slot, new Loss(Loss.Cause.EMPTY, 5 + slot)));
+    TransferSchedule schedule = new TransferSchedule(lost(1), 10);
+
+    run(schedule, 60, TWO_INCOMPLETE);
+
+    assertTrue(schedule.isComplete());
+    assertEquals(Map.of(OWN, 7L), inheritedLosses);
+  }
+
   /** The owner may release this database instead of restoring it, and expects it to have all. */
   @Test
   void aWaitingDatabaseCopiesWhatIsRestoredElsewhere() {

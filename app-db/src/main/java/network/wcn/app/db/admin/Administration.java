@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.inject.Inject;
@@ -75,10 +76,12 @@ public final class Administration {
    * Starts the threads and the admin port, which serves the same {@code health} routes as the
    * metrics port.
    */
-  public void start(Lifecycle lifecycle, Map<String, Supplier<HttpReply>> health) {
+  public void start(
+      Lifecycle lifecycle, Map<String, Supplier<HttpReply>> health, BooleanSupplier isCatchingUp) {
     Optional<Backups> backups = backups();
     GarbageCollection garbage = new GarbageCollection(store, database, ticker);
-    Housekeeping housekeeping = new Housekeeping(store, backups, garbage, settings.gc(), ticker);
+    Housekeeping housekeeping =
+        new Housekeeping(store, backups, garbage, settings.gc(), isCatchingUp, ticker);
     lifecycle.onClose("housekeeping", housekeeping);
     lifecycle.onClose("admin", listen(health, backups, garbage));
     housekeeping.start();

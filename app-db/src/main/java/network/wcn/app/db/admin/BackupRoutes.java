@@ -99,7 +99,7 @@ final class BackupRoutes {
       if (!acceptsOld) {
         backups.requireRecent(path, "\"accept_old\": true (wcn db backup restore --accept-old)");
       }
-      Path backup = backups.restore(Optional.of(store), path);
+      Path backup = backups.restore(Optional.of(store), path, acceptsOld);
       return AdminReply.success(AdminReply.object().put("dump_path", backup.toString()));
     } catch (BackupException fault) {
       return failure(fault);

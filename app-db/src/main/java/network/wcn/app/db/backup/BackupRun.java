@@ -114,7 +114,9 @@ final class BackupRun {
     }
     // If this fails, the next backup finds the file and marks it as completed.
     backupDirectory.catalog().put(completed);
-    deleteReplacedDatabases();
+    if (store.missing().replica().loss().isEmpty()) {
+      deleteReplacedDatabases();
+    }
     log.atInfo()
         .addKeyValue("dump", row.fileName())
         .addKeyValue("bytes", completed.meta().sizeBytes())
@@ -167,9 +169,12 @@ final class BackupRun {
   }
 
   private long roundOfRecords() {
-    long latestSeconds =
-        GcFile.read(database, store).history().map(RepairHistory::roundSeconds).orElse(0L);
-    return store.missing().replica().provenance().roundOfRecords(latestSeconds);
+    return GcFile.read(database, store)
+        .history()
+        .filter(history -> !history.peers().isEmpty())
+        .map(RepairHistory::roundSeconds)
+        .map(store.missing().replica().provenance()::roundOfRecords)
+        .orElse(0L);
   }
 
   private long write(BackupRow row) throws IOException {

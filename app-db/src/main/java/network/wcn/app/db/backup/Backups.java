@@ -219,13 +219,15 @@ public final class Backups {
    * Replaces the database with a backup from the catalogue, whether a {@code store} is open or not.
    * On failure, the database is unchanged.
    */
-  public Path restore(Optional<RestorableStore> store, Optional<String> path) {
+  public Path restore(Optional<RestorableStore> store, Optional<String> path, boolean acceptsOld) {
+    Set<Restoration.Consent> consent =
+        acceptsOld ? Set.of(Restoration.Consent.ACCEPT_OLD) : Set.of();
     Path backup = backupDirectory.resolve(path);
     try (ProcessLock _ = backupDirectory.lock()) {
       try {
         store.ifPresentOrElse(
-            open -> restoration.replace(open, backup),
-            () -> restoration.replaceClosed(backup, Set.of(Restoration.Consent.ACCEPT_OLD)));
+            open -> restoration.replace(open, backup, consent),
+            () -> restoration.replaceClosed(backup, consent));
         return backup;
       } finally {
         progress.end();

@@ -7,6 +7,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import network.wcn.app.db.store.GarbageCollection;
 import network.wcn.app.db.store.RestorableStore;
 import network.wcn.domain.disk.GcPolicy;
@@ -32,10 +33,15 @@ public final class Housekeeping implements AutoCloseable {
   /** After this time a running task may be hanging, so the other task stops waiting for it. */
   private static final Duration MAX_EXCLUSIVE_TIME = Duration.ofHours(6);
 
+  /** How long after the start a backup waits for the writes that the database has missed. */
+  private static final Duration MAX_CATCH_UP_TIME = Duration.ofHours(1);
+
   private final RestorableStore store;
   private final Optional<Backups> backups;
   private final GarbageCollection garbage;
   private final GcPolicy gcPolicy;
+  private final BooleanSupplier isCatchingUp;
+  private final Deadline catchUpDeadline;
   private final Ticker ticker;
   private final ScheduledExecutorService threads =
       Executors.newScheduledThreadPool(
@@ -52,11 +58,14 @@ public final class Housekeeping implements AutoCloseable {
       Optional<Backups> backups,
       GarbageCollection garbage,
       GcPolicy gcPolicy,
+      BooleanSupplier isCatchingUp,
       Ticker ticker) {
     this.store = store;
     this.backups = backups;
     this.garbage = garbage;
     this.gcPolicy = gcPolicy;
+    this.isCatchingUp = isCatchingUp;
+    this.catchUpDeadline = Deadline.after(ticker, MAX_CATCH_UP_TIME);
     this.ticker = ticker;
     this.lastCollectionNanos = ticker.nanos();
   }
@@ -94,6 +103,7 @@ public final class Housekeeping implements AutoCloseable {
     // The backup of a database that is still being filled would look whole.
     backups
         .filter(known -> known.isDue() && !isEmptyStart())
+        .filter(_ -> catchUpDeadline.hasPassed(ticker) || !isCatchingUp.getAsBoolean())
         .ifPresent(known -> runUnlessBusy(() -> known.backUp(store)));
   }
 

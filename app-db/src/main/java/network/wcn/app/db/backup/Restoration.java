@@ -105,7 +105,7 @@ public final class Restoration {
               : hours + " hours old";
       throw new BackupException(
           DatabaseBackupProblem.DUMP_TOO_OLD,
-          ("the backup is %s, and tombstones are kept for only %d hours, so restoring it"
+          ("the backup's data is %s, and tombstones are kept for only %d hours, so restoring it"
                   + " can bring deleted records back. It is safer to start with an empty database,"
                   + " which is rebuilt from the other replicas. To restore it anyway, use %s")
               .formatted(age, TOMBSTONE_TTL_HOURS, option));
@@ -113,7 +113,7 @@ public final class Restoration {
   }
 
   /** Replaces an open database. On failure, the database is unchanged. */
-  void replace(RestorableStore store, Path backup) {
+  void replace(RestorableStore store, Path backup, Set<Consent> consent) {
     // Refuse during a live switch: the running server would continue the switch, but the restore
     // removes the state from which the next start resumes it.
     if (LiveSwitch.isUnderWayIn(database)) {
@@ -126,8 +126,8 @@ public final class Restoration {
         backup,
         () -> {
           try (Replacement restored = begin()) {
-            makeRoom(backup, restored, Set.of());
-            unpack(backup, restored, Set.of(Consent.ACCEPT_OLD));
+            makeRoom(backup, restored, consent);
+            unpack(backup, restored, consent);
             store.replace(restored, DRAIN_TIMEOUT);
           }
         });
@@ -237,7 +237,8 @@ public final class Restoration {
    */
   private void requireSuitable(BackupManifest manifest, Set<Consent> consent) {
     if (!consent.contains(Consent.ACCEPT_OLD)) {
-      requireRecent(manifest.createdAt(), ACCEPT_OLD);
+      requireRecent(
+          BackupPolicy.currentUntil(manifest.createdAt(), manifest.roundSeconds()), ACCEPT_OLD);
     }
     Optional<DirectoryOwner> owner = ownerOfDatabase();
     if (owner.isPresent() && manifest.owner().isPresent() && !owner.equals(manifest.owner())) {

@@ -142,7 +142,7 @@ public final class DatabaseServer {
     livenessCheck.set(
         () -> disk.isLive() && !readers.areStuck(STALL_TIMEOUT) && committer.isAlive());
     exportGauges(parts.store());
-    parts.administration().start(lifecycle, health);
+    parts.administration().start(lifecycle, health, parts.gc()::isCatchingUp);
     serve(parts, ports);
   }
 

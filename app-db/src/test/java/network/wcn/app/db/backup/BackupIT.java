@@ -62,7 +62,7 @@ class BackupIT extends BackupFixture {
       assertEquals(before.size(), manifest.counts().all());
 
       shop.fill(4000, "new", 2);
-      Path restored = backups.restore(Optional.of(shop.store), nameOf(row));
+      Path restored = backups.restore(Optional.of(shop.store), nameOf(row), false);
       assertEquals(backups.pathOf(row), restored);
       assertEquals(before, recordsOf(shop.store));
       assertEquals("old", shop.valueOf(5));
@@ -84,7 +84,7 @@ class BackupIT extends BackupFixture {
       assertEquals(before.size(), backups.verify(nameOf(row)).counts().all());
 
       shop.fill(4000, "new", 2);
-      backups.restore(Optional.of(shop.store), nameOf(row));
+      backups.restore(Optional.of(shop.store), nameOf(row), false);
       assertEquals(before, recordsOf(shop.store));
       shop.fill(10, "after", 3);
       assertEquals("after", shop.valueOf(5));
@@ -124,7 +124,7 @@ class BackupIT extends BackupFixture {
       writer.join();
       int after = acknowledged.get();
 
-      backups.restore(Optional.of(shop.store), nameOf(row));
+      backups.restore(Optional.of(shop.store), nameOf(row), false);
       int last = -1;
       for (int number = 0; number <= after; number++) {
         if (!shop.valueOf(number).equals("(nothing)")) {
@@ -205,6 +205,7 @@ class BackupIT extends BackupFixture {
               Optional.of(backups),
               new GarbageCollection(shop.store, shop.database, Ticker.system()),
               new GcPolicy(Duration.ofDays(1), false),
+              () -> false,
               Ticker.system());
       for (int day = 0; day < 10; day++) {
         chores.backUpIfDue();

@@ -239,7 +239,7 @@ class ReopeningIT {
           new RestorableStore(shop.engine, shop.database, WallClock.system(), interrupting)) {
         assertThrows(
             BackupException.class,
-            () -> backups.restore(Optional.of(store), Optional.of(row.fileName())));
+            () -> backups.restore(Optional.of(store), Optional.of(row.fileName()), false));
         assertTrue(Thread.interrupted());
         assertFalse(Files.exists(shop.database.resolve("restoring")));
       }

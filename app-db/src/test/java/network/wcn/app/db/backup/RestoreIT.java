@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -76,7 +77,7 @@ class RestoreIT extends BackupFixture {
       }
       for (int round = 0; round < 3; round++) {
         shop.clockSeconds.incrementAndGet();
-        backups.restore(Optional.of(shop.store), nameOf(row));
+        backups.restore(Optional.of(shop.store), nameOf(row), false);
         assertEquals("old", shop.valueOf(7));
       }
       isOver.set(true);
@@ -93,18 +94,37 @@ class RestoreIT extends BackupFixture {
     try (TestDatabase shop = new TestDatabase(directory)) {
       Backups backups = shop.backups();
       long roundSeconds = shop.clockSeconds.get() - 3_600;
-      var history = new RepairHistory(1, false, new TreeMap<>(), roundSeconds, 1, 0);
-      GcFile.save(shop.database, new GcState(GcClock.at(roundSeconds), 0, 0, Optional.of(history)));
+      saveRound(shop, roundSeconds);
       BackupRow row = backups.backUp(shop.store);
       long laterRoundSeconds = shop.clockSeconds.addAndGet(60);
       shop.store.missing().inheritLoss(7);
 
-      backups.restore(Optional.of(shop.store), nameOf(row));
+      backups.restore(Optional.of(shop.store), nameOf(row), false);
 
       Provenance provenance = shop.store.missing().replica().provenance();
       assertEquals(roundSeconds, provenance.roundOfRecords(laterRoundSeconds));
       assertEquals(7, provenance.acceptedLossMicros());
     }
+  }
+
+  @Test
+  void aNewBackupOfADatabaseThatWasAwayForDaysIsRestoredOnlyOnPurpose() throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      saveRound(shop, shop.clockSeconds.get() - 3 * 86_400);
+      BackupRow row = backups.backUp(shop.store);
+
+      assertProblem(
+          DatabaseBackupProblem.DUMP_TOO_OLD,
+          () -> backups.restore(Optional.of(shop.store), nameOf(row), false));
+      backups.restore(Optional.of(shop.store), nameOf(row), true);
+    }
+  }
+
+  private static void saveRound(TestDatabase shop, long roundSeconds) {
+    var peers = new TreeMap<>(Map.of(1, new RepairHistory.Peer(1, 0, 0, 0, 0, false)));
+    var history = new RepairHistory(1, false, peers, roundSeconds, 1, 0);
+    GcFile.save(shop.database, new GcState(GcClock.at(roundSeconds), 0, 0, Optional.of(history)));
   }
 
   @Test
@@ -117,7 +137,7 @@ class RestoreIT extends BackupFixture {
       List<String> seen = new ArrayList<>();
       shop.store.afterReopening(() -> seen.add(shop.valueOf(7)));
 
-      backups.restore(Optional.of(shop.store), nameOf(row));
+      backups.restore(Optional.of(shop.store), nameOf(row), false);
 
       assertEquals(List.of("old"), seen);
     }
@@ -134,7 +154,7 @@ class RestoreIT extends BackupFixture {
       shop.engine.failNextOpening();
       assertProblem(
           DatabaseBackupProblem.RESTORE_FAILED,
-          () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+          () -> backups.restore(Optional.of(shop.store), nameOf(row), false));
       assertEquals(before, recordsOf(shop.store));
       shop.fill(10, "newer", 3);
       assertEquals("newer", shop.valueOf(3));
@@ -158,7 +178,7 @@ class RestoreIT extends BackupFixture {
 
       assertProblem(
           DatabaseBackupProblem.RESTORE_FAILED,
-          () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+          () -> backups.restore(Optional.of(shop.store), nameOf(row), false));
 
       assertFalse(shop.store.missing().replica().hasNoMissingShards());
     }
@@ -174,7 +194,7 @@ class RestoreIT extends BackupFixture {
 
       assertProblem(
           DatabaseBackupProblem.RESTORE_FAILED,
-          () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+          () -> backups.restore(Optional.of(shop.store), nameOf(row), false));
 
       assertEquals("new", shop.valueOf(3));
       assertTrue(Files.exists(switchFile));
@@ -260,7 +280,7 @@ class RestoreIT extends BackupFixture {
       BackupRow row = backups.backUp(shop.store);
       assertProblem(
           DatabaseBackupProblem.RESTORE_FAILED,
-          () -> backups.restore(Optional.empty(), nameOf(row)));
+          () -> backups.restore(Optional.empty(), nameOf(row), false));
       shop.fill(10, "later", 2);
       assertEquals("later", shop.valueOf(3));
     }
@@ -286,7 +306,7 @@ class RestoreIT extends BackupFixture {
       shop.fill(10, "old", 1);
       BackupRow row = backups.backUp(shop.store);
       shop.fill(10, "new", 2);
-      backups.restore(Optional.of(shop.store), nameOf(row));
+      backups.restore(Optional.of(shop.store), nameOf(row), false);
       Path kept = shop.database.resolve("replaced-2025-09-18T12-00-00Z");
       assertEquals(10, recordsOf(shop.engine.examine(kept)).size());
       shop.clockSeconds.incrementAndGet();
@@ -307,7 +327,7 @@ class RestoreIT extends BackupFixture {
       row = backups.backUp(shop.store);
     }
     network.wcn.port.storage.engine.FileTree.remove(directory.resolve("rocksdb"));
-    backups.restore(Optional.empty(), nameOf(row));
+    backups.restore(Optional.empty(), nameOf(row), false);
     try (TestDatabase shop = new TestDatabase(directory)) {
       assertEquals(before, recordsOf(shop.store));
     }
@@ -343,7 +363,7 @@ class RestoreIT extends BackupFixture {
       assertProblem(DatabaseBackupProblem.INVALID_DUMP_FILE, () -> backups.verify(nameOf(row)));
       assertProblem(
           DatabaseBackupProblem.INVALID_DUMP_FILE,
-          () -> backups.restore(Optional.of(shop.store), nameOf(row)));
+          () -> backups.restore(Optional.of(shop.store), nameOf(row), false));
       assertEquals("v", shop.valueOf(3));
       Files.write(dump, whole);
     }
@@ -381,17 +401,18 @@ class RestoreIT extends BackupFixture {
               "catalog.jsonl")) {
         assertProblem(
             DatabaseBackupProblem.INVALID_DUMP_PATH,
-            () -> backups.restore(store, Optional.of(path)));
+            () -> backups.restore(store, Optional.of(path), false));
       }
       assertProblem(
-          DatabaseBackupProblem.INVALID_DUMP_PATH, () -> backups.restore(store, Optional.empty()));
+          DatabaseBackupProblem.INVALID_DUMP_PATH,
+          () -> backups.restore(store, Optional.empty(), false));
       assertProblem(
           DatabaseBackupProblem.DUMP_FILE_NOT_FOUND,
-          () -> backups.restore(store, Optional.of("absent.dump")));
+          () -> backups.restore(store, Optional.of("absent.dump"), false));
       assertProblem(
           DatabaseBackupProblem.INVALID_DUMP_FILE,
-          () -> backups.restore(store, Optional.of("folder.dump")));
-      backups.restore(store, Optional.of(dump.toString()));
+          () -> backups.restore(store, Optional.of("folder.dump"), false));
+      backups.restore(store, Optional.of(dump.toString()), false);
     }
   }
 
@@ -408,7 +429,7 @@ class RestoreIT extends BackupFixture {
       BackupManifest manifest =
           new DatabaseBackupReader(List.of())
               .extract(shop.dumpDirectory.resolve(backup.fileName()), unpacked);
-      backups.restore(Optional.of(shop.store), nameOf(backup));
+      backups.restore(Optional.of(shop.store), nameOf(backup), false);
 
       assertThat(manifest.encode().toUtf8()).contains("\"finalized\":\"" + ReleaseFence.OWN);
       assertThat(unpacked.resolve("FORMAT")).content().contains(mark);

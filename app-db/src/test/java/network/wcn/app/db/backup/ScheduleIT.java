@@ -28,6 +28,8 @@ import network.wcn.port.storage.PositionRange;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.port.time.Ticker;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that backups and clean-ups go on after a wrong clock, a full disk and a hanging backup.
@@ -37,6 +39,7 @@ class ScheduleIT extends BackupFixture {
   private static final long DAY = 86_400;
 
   private final AtomicLong nanos = new AtomicLong();
+  private boolean isCatchingUp;
 
   private Housekeeping housekeeping(TestDatabase shop, Backups backups) {
     shop.store.missing().release();
@@ -49,6 +52,7 @@ class ScheduleIT extends BackupFixture {
         Optional.of(backups),
         new GarbageCollection(shop.store, shop.database, nanos::get),
         new GcPolicy(Duration.ofHours(1), false),
+        () -> isCatchingUp,
         nanos::get);
   }
 
@@ -210,6 +214,26 @@ class ScheduleIT extends BackupFixture {
       assertEquals(List.of(), statuses(backups));
 
       shop.store.missing().markComplete();
+      chores.backUpIfDue();
+
+      assertEquals(List.of(DatabaseBackupStatus.COMPLETED), statuses(backups));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBackupWaitsAnHourForTheWritesThatItsDatabaseHasMissed(boolean catchesUp)
+      throws IOException {
+    try (TestDatabase shop = new TestDatabase(directory)) {
+      Backups backups = shop.backups();
+      shop.store.missing().markComplete();
+      Housekeeping chores = housekeepingAsItIs(shop, backups);
+      isCatchingUp = true;
+      chores.backUpIfDue();
+      assertEquals(List.of(), statuses(backups));
+
+      isCatchingUp = !catchesUp;
+      nanos.addAndGet(Duration.ofMinutes(catchesUp ? 1 : 61).toNanos());
       chores.backUpIfDue();
 
       assertEquals(List.of(DatabaseBackupStatus.COMPLETED), statuses(backups));

@@ -148,6 +148,12 @@ public final class GcService {
     return gc.status();
   }
 
+  /** Returns whether the database has peers, and has yet to fetch the writes that it has missed. */
+  public boolean isCatchingUp() {
+    RepairReply.Status status = status();
+    return !status.history().peers().isEmpty() && !status.isCaughtUp();
+  }
+
   public synchronized RepairReply.Status checkIn(RepairRequest.CheckIn node) {
     advance();
     return gc.checkIn(node, uptimeSeconds());
