@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "Imports a file from wcn admin export into a new Raft group.",
       "The address, versions and keyspaces are preserved, so no shard moves. The"
           + " signing account becomes the owner.",
-      "It fails if nodes know a newer view than the file."
+      "It fails if nodes or the owner's directory know a newer view than the file."
     })
 final class ImportCommand implements Runnable {
   /** Exceeds the size of a view with 256 operators that all have entries of the maximum size. */
@@ -48,6 +48,15 @@ final class ImportCommand implements Runnable {
   @Override
   public void run() {
     ViewBackup backup = read(file);
+    Optional<Path> newer =
+        contract
+            .configFile()
+            .flatMap(config ->
+                SavedView.newerThan(backup, config.toAbsolutePath().resolve("..").normalize()));
+    if (newer.isPresent()) {
+      throw new CommandException(
+          "%s is outdated, and was not imported. Import %s instead".formatted(file, newer.get()));
+    }
     VoterAccess voters = contract.voterAccess();
     AccountSigner owner = voters.signer().orElseThrow(contract::noAccount);
     JsonObject preview =

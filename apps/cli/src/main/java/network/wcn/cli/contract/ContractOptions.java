@@ -264,6 +264,11 @@ public class ContractOptions {
     return sources;
   }
 
+  /** Returns the value of {@code --config}. */
+  public Optional<Path> configFile() {
+    return Optional.ofNullable(config);
+  }
+
   private Optional<NetworkFile> file() {
     if (config != null) {
       return Optional.of(NetworkFile.read(config, output));

@@ -195,6 +195,10 @@ final class AccessCommands {
         unlist(network, peer);
         network.synchronize();
         ObservedNetwork after = network.observe();
+        if (after.listedClients().contains(peer)) {
+          throw new CommandException(
+              "a concurrent change has listed " + name + " again; repeat the command");
+        }
         KeySpaceEditor editor = KeySpaceCommand.editor(network, options);
         try {
           editor.awaitRevocation(after.plan().clusterKey());

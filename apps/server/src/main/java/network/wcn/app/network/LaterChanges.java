@@ -3,6 +3,7 @@ package network.wcn.app.network;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import network.wcn.app.base.input.InputException;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.folder.NewDirectory;
 import network.wcn.app.network.plan.Client;
+import network.wcn.app.network.plan.CustomSettings;
 import network.wcn.app.network.plan.Machine.Account;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.ObservedNetwork;
@@ -24,6 +26,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.child.KeySpaceRegistry;
 import network.wcn.domain.identity.ClusterKey;
 import network.wcn.domain.identity.Namespace;
+import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
@@ -176,7 +179,10 @@ record LaterChanges(
   ObservedNetwork applied(List<String> keySpaces, List<String> granted, Consumer<String> warnings) {
     KeySpaceRegistry registry = registry(keySpaces);
     ObservedNetwork lost = ObservedNetwork.of(viewWith(registry), plan);
-    NetworkPlan known = latest.orElse(lost).plan();
+    NetworkPlan known =
+        latest
+            .map(ObservedNetwork::plan)
+            .orElseGet(() -> withoutCustomAccess(lost.plan(), warnings));
     List<String> namesWithAccess = namesWithAccess(known, granted);
     for (KeySpaceRegistry.Entry entry : registry.entries()) {
       warnings.accept(
@@ -218,6 +224,24 @@ record LaterChanges(
                   next.plan().namesWithAccess()));
     }
     return next;
+  }
+
+  /** Passwords and lists of clients that were set by hand may have been replaced since. */
+  private static NetworkPlan withoutCustomAccess(NetworkPlan old, Consumer<String> warnings) {
+    Map<OperatorId, CustomSettings> settings = new HashMap<>(old.customSettings());
+    settings.replaceAll((_, custom) -> custom.withoutAccess());
+    List<String> dropped =
+        old.customSettings().values().stream()
+            .flatMap(custom -> custom.withoutAccess().changedSince(custom).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    if (!dropped.isEmpty()) {
+      warnings.accept(
+          "these settings are left out, because only the owner's directory knows whether you have changed them since the backup: %s. Check the files that they named, which are in the new directory, and set them again"
+              .formatted(String.join(", ", dropped)));
+    }
+    return old.withCustomSettings(settings);
   }
 
   /**

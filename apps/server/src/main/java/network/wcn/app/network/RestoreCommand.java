@@ -243,6 +243,8 @@ final class RestoreCommand implements Callable<Integer> {
                       + " machines that are stopped and empty.",
                   records,
                   backup.header().begunAt()),
+              "The clients with access are %s. Revoke any that another copy of the owner's directory has revoked."
+                  .formatted(restoration.plan().namesWithAccess()),
               "Once wcn network status finds all machines ready, it deletes the records here. Then restart"
                   + " the clients with the configuration files from this directory."),
           new JsonObject()

@@ -405,6 +405,40 @@ class RestoreCommandTest {
   }
 
   @Test
+  void withOnlyTheKeyNoPasswordThatWasSetByHandIsInForce() throws IOException {
+    NetworkPlan plan = restored("lost", "--host 127.0.0.1");
+    Map<String, String> entries =
+        Map.of(
+            "gateway.env:GATEWAY_USERS_FILE",
+            "users.json",
+            "users.json",
+            "{}",
+            "node.env:LOG_LEVEL",
+            "debug");
+    backUp(
+        plan.withCustomSettings(
+            Map.of(plan.machines().getFirst().account().id(), new CustomSettings(entries))));
+    Files.delete(root.resolve("lost/owner/view"));
+
+    NetworkPlan again =
+        restoredFrom("lost", "again", "--rehearsal --key-space none --grant client,gateway");
+
+    assertThat(again.customSettingsOf(again.machines().getFirst()).entries())
+        .containsOnlyKeys("users.json", "node.env:LOG_LEVEL");
+  }
+
+  @Test
+  void theVotersAreNotRestoredFromAViewThatIsOlderThanTheOwners() throws IOException {
+    NetworkPlan plan = restored("net", "--host 127.0.0.1");
+    Path export = Files.copy(root.resolve("net/owner/view"), root.resolve("export"));
+    new NetworkDirectory(root.resolve("net"))
+        .saveView(new ViewBackup(plan.address(), withNextVersion(savedView("net"))));
+
+    assertThat(wcn("admin import %s --config %s/net/owner/network.json --yes", export, root).err())
+        .contains("Import " + root.resolve("net/owner/view") + " instead");
+  }
+
+  @Test
   void aRehearsalSchedulesNoBackups() throws IOException {
     NetworkPlan plan = restored("lost", "--host 127.0.0.1");
     plan =

@@ -21,6 +21,7 @@ import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.PlanFile;
 import network.wcn.app.network.plan.Service;
+import network.wcn.cli.admin.SavedView;
 import network.wcn.cli.file.NetworkFile;
 import network.wcn.cli.setup.SecretFolder;
 import network.wcn.client.ClientConfig;
@@ -47,7 +48,7 @@ import network.wcn.port.storage.engine.FileTree;
  */
 public record NetworkDirectory(Path path) {
   /** The name of the saved view, which is beside the owner's key. */
-  public static final String VIEW = "view";
+  public static final String VIEW = SavedView.NAME;
 
   /** The name of the client whose file is {@code client.json}. */
   public static final String FIRST_CLIENT = "client";
@@ -94,6 +95,11 @@ public record NetworkDirectory(Path path) {
 
   public void saveView(ViewBackup view) throws IOException {
     SecretFolder.write(path.resolve(OWNER, VIEW), view.encode());
+  }
+
+  /** Returns the file of the saved view, if that is newer than {@code view}. */
+  public Optional<Path> newerViewThan(ViewBackup view) {
+    return SavedView.newerThan(view, path.resolve(OWNER));
   }
 
   public void markAsRehearsal() throws IOException {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,11 @@ import java.util.stream.Stream;
 public record CustomSettings(Map<String, String> entries) {
   public static final CustomSettings NONE = new CustomSettings(Map.of());
   public static final String FILE_NAME = "\\w[\\w.-]*";
+
+  /** The settings that give access, apart from the generated ones. */
+  private static final Pattern OF_ACCESS =
+      Pattern.compile(
+          ".*:(GATEWAY_PASSWORD|GATEWAY_USERS_FILE|ADMIN_PASSWORD|AUTHORIZED_CLIENTS(_FILE)?)");
 
   public CustomSettings {
     entries = Collections.unmodifiableMap(new TreeMap<>(entries));
@@ -61,6 +67,13 @@ public record CustomSettings(Map<String, String> entries) {
     Map<String, String> rest = new HashMap<>(entries);
     rest.keySet()
         .removeIf(name -> name.startsWith("backup.env:") || name.endsWith(":NETWORK_BACKUP_TO"));
+    return new CustomSettings(rest);
+  }
+
+  /** Returns these settings without passwords and lists of clients. Their files are kept. */
+  public CustomSettings withoutAccess() {
+    Map<String, String> rest = new HashMap<>(entries);
+    rest.keySet().removeIf(OF_ACCESS.asMatchPredicate());
     return new CustomSettings(rest);
   }
 

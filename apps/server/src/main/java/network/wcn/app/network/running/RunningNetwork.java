@@ -1,6 +1,7 @@
 package network.wcn.app.network.running;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -149,8 +150,15 @@ public final class RunningNetwork implements AutoCloseable {
     });
     ObservedNetwork observed = observe();
     use(observed.plan());
+    ViewBackup view = new ViewBackup(plan.address(), observed.view());
+    Optional<Path> newer = directory.newerViewThan(view);
+    if (newer.isPresent()) {
+      throw new CommandException(
+          "the network has an older view than %s, so changes such as revocations have been undone. Restore the voters from that file, or delete it to accept this"
+              .formatted(newer.get()));
+    }
     directory.save(plan);
-    directory.saveView(new ViewBackup(plan.address(), observed.view()));
+    directory.saveView(view);
   }
 
   /** Brings the sealed plan and the directory up to date. */
