@@ -1,5 +1,6 @@
 package network.wcn.domain.transfer;
 
+import java.time.Duration;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ContractView;
@@ -19,6 +20,8 @@ import network.wcn.domain.membership.ContractView;
 public record TransferRecord(
     PeerId driver, long savedAt, Stage stage, boolean isClean, long since, ShardSet copied) {
 
+  private static final Duration MAX_REST = Duration.ofDays(6);
+
   /**
    * The state of the network's latest migration.
    *
@@ -34,6 +37,16 @@ public record TransferRecord(
       int order = Long.compareUnsigned(migration, other.migration);
       return order > 0 || (order == 0 && !isRunning && other.isRunning);
     }
+  }
+
+  /**
+   * Returns the progress on which a node may build at the time {@code now}. A copy that has rested
+   * for days starts over, because sources of release 0.8.0 may have purged tombstones meanwhile.
+   */
+  TransferRecord resumedAt(long now) {
+    return stage.isRunning && now - savedAt > MAX_REST.toNanos()
+        ? new TransferRecord(driver, savedAt, stage, /* isClean= */ false, since, ShardSet.EMPTY)
+        : this;
   }
 
   TransferRecord savedBy(PeerId node, long now) {

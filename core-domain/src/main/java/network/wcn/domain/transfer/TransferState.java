@@ -78,7 +78,7 @@ final class TransferState {
     boolean isCacheCurrent =
         isLoaded && stored.map(this::matchesCachedRecord).orElse(isUnsaved || record.isEmpty());
     if (!isCacheCurrent) {
-      record = stored;
+      record = stored.map(loaded -> loaded.resumedAt(now));
       isFromFuture = stored.filter(loaded -> loaded.savedAt() - now > LEASE_NANOS).isPresent();
       isUnsaved = false;
     }

@@ -41,10 +41,10 @@ public final class GivenUpReplicas {
   public static boolean needsRebuild(
       GcState saved, Optional<Release> finalized, long nowUnixSeconds) {
     RepairHistory history = saved.history().orElse(null);
+    // A joiner lists its peers only after its migration.
     if (history == null
-        || history.peers().isEmpty()
+        || (history.peers().isEmpty() && !history.isMigrating())
         || (finalized.isPresent() && !mayExist(finalized))) {
-
       return false;
     }
     // Before its first round, a database can have been given up only while it was stopped.
@@ -67,10 +67,15 @@ public final class GivenUpReplicas {
     return saved.history().stream().flatMap(GivenUpReplicas::slotsIn).findAny().isPresent();
   }
 
+  /** Returns whether a replica of this network may have been given up. */
+  public static boolean mayExistIn(ClusterView view) {
+    return mayExist(NetworkReleases.of(view).finalized());
+  }
+
   /** Returns the nodes of the operators that our own database has given up. */
   public static Set<PeerId> nodesIn(ClusterView view, RepairHistory history) {
     return slotsIn(history)
-        .filter(unused -> mayExist(NetworkReleases.of(view).finalized()))
+        .filter(unused -> mayExistIn(view))
         .flatMap(slot -> view.operator(slot).stream())
         .flatMap(operator -> operator.nodes().stream())
         .map(NodeEndpoint::peerId)
@@ -88,7 +93,8 @@ public final class GivenUpReplicas {
     return finalized.filter(release -> release.isBefore(FIRST_THAT_WAITS)).isPresent();
   }
 
-  private static Stream<Integer> slotsIn(RepairHistory history) {
+  /** Returns the slots that a database with this history has given up. */
+  public static Stream<Integer> slotsIn(RepairHistory history) {
     return history.peers().entrySet().stream()
         .filter(peer -> peer.getValue().missedRounds() > MAX_MISSED_ROUNDS)
         .map(Map.Entry::getKey);

@@ -277,6 +277,21 @@ class MigrationDriverTest {
   }
 
   @Test
+  void aCopyThatHasRestedForAWeekStartsOver() {
+    startMigration(SIX);
+    mostCopies = 1_000;
+    run(driver(JOINER, NODE), 20);
+    mostCopies = Integer.MAX_VALUE;
+    copied = 0;
+    now += 7 * 86_400 * SECOND;
+
+    List<String> steps = run(driver(JOINER, NODE), 20);
+
+    assertTrue(steps.containsAll(List.of("forget " + newShards(), "complete 1")), steps::toString);
+    assertEquals(newShards(), copied);
+  }
+
+  @Test
   void anotherNodeOfTheOperatorTakesOverFromOneThatIsSilent() {
     startMigration(SIX);
     mostCopies = 1_000;

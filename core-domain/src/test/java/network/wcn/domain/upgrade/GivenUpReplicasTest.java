@@ -43,6 +43,15 @@ class GivenUpReplicasTest {
   }
 
   @Test
+  void aJoinerThatWasStoppedForOverSixDaysIsRebuilt() {
+    RepairHistory joining = new RepairHistory(1, /* isMigrating= */ true, new TreeMap<>(), 0, 1, 0);
+    GcState saved = new GcState(GcClock.at(NOW), NOW, NOW, Optional.of(joining));
+
+    assertFalse(GivenUpReplicas.needsRebuild(saved, OLD, NOW + DAY));
+    assertTrue(GivenUpReplicas.needsRebuild(saved, OLD, NOW + 7 * DAY));
+  }
+
+  @Test
   void aSingleMachineAndAMemberOfTheMajorityAreNotRebuilt() {
     assertFalse(GivenUpReplicas.needsRebuild(state(1, 1), OLD, NOW));
     assertFalse(GivenUpReplicas.needsRebuild(state(NOW - DAY, NOW, 0, 15), OLD, NOW));

@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import network.wcn.app.base.peer.NodeAddresses;
 import network.wcn.app.node.service.Timer;
 import network.wcn.app.node.service.membership.ClusterLinks;
+import network.wcn.app.node.service.repair.RepairCalls;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterView;
@@ -26,8 +27,11 @@ import network.wcn.domain.membership.ContractDataReader;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.NodeOperator;
 import network.wcn.domain.membership.ViewUpdate;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.transfer.BackupCopy;
 import network.wcn.domain.transfer.TransferSchedule;
+import network.wcn.domain.upgrade.GivenUpReplicas;
 import network.wcn.port.rpc.LinkTarget;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.rpc.RpcTransport;
@@ -131,7 +135,25 @@ public final class NetworkReader implements AutoCloseable {
       throw new TransferException("the network's view cannot be read");
     }
     addresses.follow(contract);
+    if (GivenUpReplicas.mayExistIn(accepted.view())) {
+      accepted.view().primary().members().forEach(slot -> leaveOutGivenUpBy(accepted.view(), slot));
+    }
     return accepted.view();
+  }
+
+  /** A source whose status is unknown is left out too, so a majority vouches for the others. */
+  private void leaveOutGivenUpBy(ClusterView view, int slot) {
+    try {
+      if (RepairCalls.ask(anyNodeOf(view, slot), new RepairRequest.GetStatus(), ticker)
+          instanceof RepairReply.Status status) {
+        GivenUpReplicas.slotsIn(status.history())
+            .forEach(stale -> recordFailure(view, stale, "it has been away for over a week"));
+      } else {
+        recordFailure(view, slot, "it sends no status");
+      }
+    } catch (ShardReader.MissedException e) {
+      recordFailure(view, slot, e.miss().why());
+    }
   }
 
   private boolean tryPass(ClusterView view, BackupCopy copy, Consumer<DataItem.Frame> receiver) {
@@ -184,17 +206,17 @@ public final class NetworkReader implements AutoCloseable {
               });
       return true;
     } catch (ShardReader.MissedException e) {
-      recordFailure(view, slot, e);
+      recordFailure(view, slot, e.miss().why());
       return false;
     }
   }
 
-  private void recordFailure(ClusterView view, int slot, ShardReader.MissedException failure) {
+  private void recordFailure(ClusterView view, int slot, String why) {
     String name =
         view.operator(slot).orElse(null) instanceof NodeOperator named
             ? named.name()
             : "slot " + slot;
-    failures.put(slot, name + ": " + failure.miss().why());
+    failures.put(slot, name + ": " + why);
   }
 
   private RpcLink anyNodeOf(ClusterView view, int slot) throws ShardReader.MissedException {
