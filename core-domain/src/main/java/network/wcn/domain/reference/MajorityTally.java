@@ -11,6 +11,7 @@ import java.util.Set;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 
@@ -41,6 +42,11 @@ public final class MajorityTally {
   /** By the hash of a key, how many of the unread replicas have answered a read of it. */
   private final Map<Long, Integer> answerCounts = new HashMap<>();
 
+  /**
+   * The hashes of the keys with the versions of their TTL changes, as far as sources show those.
+   */
+  private final Set<Long> renewals = new HashSet<>();
+
   public MajorityTally(int majority, int passCount, long nowUnixSeconds) {
     this.majority = majority;
     this.passCount = passCount;
@@ -57,6 +63,9 @@ public final class MajorityTally {
     }
     if (record.header().version().unixSeconds() >= nowUnixSeconds) {
       written.add(keyHash);
+    }
+    if (record.header().version().isAfter(record.header().payloadVersion())) {
+      renewals.add(hash(keyHash, record.header().version()));
     }
     Expiration expiration = record.header().expiration();
     long content =
@@ -95,6 +104,18 @@ public final class MajorityTally {
 
   public boolean hasDisputes() {
     return holders.keySet().stream().anyMatch(this::isDisputed);
+  }
+
+  /**
+   * Returns whether a value has the version of a TTL change, which the reference gives to whatever
+   * value it has. That says nothing about the value's age.
+   */
+  public boolean hasVersionOfRenewal(long keyHash, RecordHeader value) {
+    return renewals.contains(hash(keyHash, value.payloadVersion()));
+  }
+
+  private static long hash(long keyHash, RecordVersion version) {
+    return Hashing.xxh3_64().hashLongLongToLong(keyHash, version.micros());
   }
 
   /**

@@ -20,6 +20,7 @@ import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
@@ -241,7 +242,11 @@ public final class ShardCopy {
         if (!undecidedKeys.isEmpty()) {
           yield passes;
         }
-        yield tally.filter(MajorityTally::hasDisputes).isPresent() ? sources : List.of();
+        yield tally
+                .filter(votes -> votes.hasDisputes() || (!sweeps && votes.undecidedCount() > 0))
+                .isPresent()
+            ? sources
+            : List.of();
       }
     };
   }
@@ -303,8 +308,20 @@ public final class ShardCopy {
       }
       return false;
     }
-    return (votes.isDisputed(hash(key)) && record.isLive(nowUnixSeconds))
+    return takesHighest(votes, hash(key), record)
         || (undecidedKeys.contains(key) && votes.add(passes.indexOf(pass), hash(key), record));
+  }
+
+  /**
+   * A migration cannot wait for a replica that may be gone for good. If that one's vote would
+   * decide, leaving the value out could lose an acknowledged write, so only a tombstone ends it.
+   */
+  private boolean takesHighest(MajorityTally votes, long keyHash, StoredRecord record) {
+    boolean isUndecided = !sweeps && votes.isUndecided(keyHash);
+    return record.isLive(nowUnixSeconds)
+        ? (isUndecided || votes.isDisputed(keyHash))
+            && !votes.hasVersionOfRenewal(keyHash, record.header())
+        : isUndecided && record.header().kind() == PayloadKind.TOMBSTONE;
   }
 
   /** Counts the response to one read of an {@link Pass.Ask}, and returns false if it has failed. */

@@ -18,6 +18,7 @@ import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
@@ -37,7 +38,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Checks what a database holds after a copy. Replicas are written as one letter each, ours first:
  * {@code o} an old value, {@code O} a later old value, {@code x} a delete of both, {@code y} a
- * young value, {@code r} that value with a later version, and {@code -} nothing.
+ * young value, {@code r} that value with a later version, and {@code -} nothing. After a renewal,
+ * {@code n} is the later old value, and {@code s} the earlier one as the reference has it.
  */
 class ShardCopyTest {
   private static final long NOW = 1_800_000_000;
@@ -65,12 +67,20 @@ class ShardCopyTest {
   }
 
   private static Optional<StoredRecord> record(char letter) {
+    RecordHeader renewed = valueAged(HOUR).header();
     return switch (letter) {
       case 'o' -> Optional.of(valueAged(72 * HOUR));
       case 'O' -> Optional.of(valueAged(48 * HOUR));
       case 'x' -> Optional.of(StoredRecord.tombstone(valueAged(47 * HOUR).header().version()));
       case 'y' -> Optional.of(valueAged(HOUR));
       case 'r' -> Optional.of(new StoredRecord(valueAged(0).header(), valueAged(HOUR).payload()));
+      case 'n' ->
+          Optional.of(
+              valueAged(48 * HOUR)
+                  .merge(
+                      StoredRecord.renewal(
+                          RecordVersion.NONE, renewed.expiration(), renewed.version())));
+      case 's' -> Optional.of(new StoredRecord(renewed, valueAged(72 * HOUR).payload()));
       default -> Optional.empty();
     };
   }
@@ -146,6 +156,10 @@ class ShardCopyTest {
     "STAY,   o--oo,  o, false, a replica that stays has a vote",
     "STAY,   ---oo,  -, false, and does not copy what only two leavers have",
     "JOIN,   -oo---, -, false, nor does a joiner",
+    "JOIN,   -oo--,  o, false, unless the replica that is down may have been the third holder",
+    "JOIN,   -oox-,  -, false, and no source has a later delete",
+    "JOIN,   -nnss,  n, false, a stale value does not win with the version of a renewal",
+    "JOIN,   -ssnn,  n, false, whichever is read first",
     "JOIN,   -ooO--, O, false, the highest is taken if a majority has a value but none agrees",
     "JOIN,   -Ooo--, O, false, in whatever order they arrive",
     "REFILL, -oOo-,  O, false, and a rebuild does not wait for such a key",

@@ -37,7 +37,10 @@ import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.replication.ReplicaMessages;
+import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.switching.SwitchState;
@@ -133,6 +136,18 @@ class SwitchWhileServingIT {
     throw new AssertionError(operation + ": " + response);
   }
 
+  /** Names a value from before an earlier renewal, and then any value, as our nodes do. */
+  private void renew(Operation.SetExp change) {
+    var ofValue = new ReplicaRequest.Write(change, false, new RecordVersion(1));
+    boolean isDone =
+        ours.call(ReplicaMessages.toWire(ofValue, 0), Deadline.after(Ticker.system(), PATIENCE))
+            .handle((response, _) -> response instanceof StorageResponse.Succeeded)
+            .join();
+    if (!isDone) {
+      call(change);
+    }
+  }
+
   private Optional<Bytes> askForMissingShards() {
     return stream(StorageMethod.MISSING_SHARDS, MissingShards.NONE.toBytes());
   }
@@ -178,7 +193,7 @@ class SwitchWhileServingIT {
       } else if (choice == 4 && before != null) {
         Expiration later = new Expiration(before.header().expiration().unixSeconds() + 1);
         expected.put(key, StoredRecord.value(before.payload(), later, version(writes)));
-        call(new Operation.SetExp(key, later, version(writes)));
+        renew(new Operation.SetExp(key, later, version(writes)));
       }
       Optional<LiveRecord> record =
           Optional.ofNullable(expected.get(key))

@@ -132,7 +132,11 @@ public final class SwitchRouter {
       if (side == Side.REFERENCE) {
         return forward(request.operation());
       }
-      Optional<StoredRecord> incoming = request.incoming();
+      // The reference applies a TTL change to any value, and its copies lack the value's version.
+      Optional<StoredRecord> incoming =
+          request.operation() instanceof Operation.SetExp change
+              ? change.incoming()
+              : request.incoming();
       if (incoming.isEmpty() || !(request.operation() instanceof Operation.Write write)) {
         return completedFuture(DONE);
       }
