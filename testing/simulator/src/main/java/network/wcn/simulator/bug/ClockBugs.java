@@ -12,8 +12,8 @@ final class ClockBugs {
               "futureVersionsAreErased",
               1,
               "Retention",
-              "if (header.kind() == PayloadKind.VALUE) {",
-              "if (header.version().unixSeconds() > nowUnixSeconds + 360) { return Verdict.REMOVE; } if (header.kind() == PayloadKind.VALUE) {"),
+              "if (expires(header)) {",
+              "if (header.version().unixSeconds() > nowUnixSeconds + 360) { return Verdict.REMOVE; } if (expires(header)) {"),
           bug(
               "ignoredWritesAreAcknowledged",
               0,

@@ -49,8 +49,8 @@ final class KeyBugs {
               "aStringLeavesTheHashThatItReplaces",
               0,
               "KeyUpdate",
-              "change.replacesKey()) {\n      return change.header();",
-              "false) {\n      return change.header();"),
+              "change.replacesKey()) {\n      return view.hasOnlyExpiredFields()",
+              "false) {\n      return view.hasOnlyExpiredFields()"),
           bug(
               "aDeleteIgnoresTheVersionsOfPlainWrites",
               0,

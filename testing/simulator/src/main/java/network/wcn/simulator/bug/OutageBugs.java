@@ -66,7 +66,7 @@ final class OutageBugs {
               "restoringAllReplicasIsNoLoss",
               15,
               "LossSurvey",
-              "Math.max(restoredMicros, ",
+              "Math.max(sinceMicros, ",
               "Math.max(0, "),
           bug(
               "aNewNetworkTakesWritesAtOnce",
