@@ -142,6 +142,12 @@ public final class OperationSender {
   }
 
   private CompletableFuture<Answer> submit(Operation operation) {
+    return operation instanceof Operation.HScan scan
+        ? ReferencePages.read(scan, this::settleAndSend)
+        : settleAndSend(operation);
+  }
+
+  private CompletableFuture<Answer> settleAndSend(Operation operation) {
     Set<UnknownOutcomes.Request> open =
         runner.updates().map(queues -> queues.unknown().toSettleBefore(operation)).orElse(Set.of());
     return open.isEmpty()
