@@ -42,10 +42,14 @@ public final class MajorityTally {
   /** By the hash of a key, how many of the unread replicas have answered a read of it. */
   private final Map<Long, Integer> answerCounts = new HashMap<>();
 
-  /**
-   * The hashes of the keys with the versions of their TTL changes, as far as sources show those.
-   */
-  private final Set<Long> renewals = new HashSet<>();
+  /** By the hash of a key and a version, the content that was first sent with that version. */
+  private final Map<Long, Long> contents = new HashMap<>();
+
+  /** The hashes of the keys that have different values with the same version. */
+  private final Set<Long> unranked = new HashSet<>();
+
+  /** By the hash of a key, the highest version of a record that may be a delete. */
+  private final Map<Long, RecordVersion> possibleDeletes = new HashMap<>();
 
   public MajorityTally(int majority, int passCount, long nowUnixSeconds) {
     this.majority = majority;
@@ -64,15 +68,17 @@ public final class MajorityTally {
     if (record.header().version().unixSeconds() >= nowUnixSeconds) {
       written.add(keyHash);
     }
-    if (record.header().version().isAfter(record.header().payloadVersion())) {
-      renewals.add(hash(keyHash, record.header().version()));
-    }
     Expiration expiration = record.header().expiration();
     long content =
         Hashing.xxh3_64()
             .hashLongLongToLong(
                 Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray()),
                 expiration.unixSeconds());
+    long ofVersion =
+        Hashing.xxh3_64().hashLongLongToLong(keyHash, record.header().version().micros());
+    if (contents.computeIfAbsent(ofVersion, unused -> content) != content) {
+      unranked.add(keyHash);
+    }
     return Integer.bitCount(
             holders
                 .computeIfAbsent(keyHash, unused -> new HashMap<>(2))
@@ -106,16 +112,22 @@ public final class MajorityTally {
     return holders.keySet().stream().anyMatch(this::isDisputed);
   }
 
-  /**
-   * Returns whether a value has the version of a TTL change, which the reference gives to whatever
-   * value it has. That says nothing about the value's age.
-   */
-  public boolean hasVersionOfRenewal(long keyHash, RecordHeader value) {
-    return renewals.contains(hash(keyHash, value.payloadVersion()));
+  /** Notes a record of the reference that is a delete, or a TTL change without its value. */
+  public void addPossibleDelete(long keyHash, RecordVersion version) {
+    possibleDeletes.merge(keyHash, version, RecordVersion::max);
   }
 
-  private static long hash(long keyHash, RecordVersion version) {
-    return Hashing.xxh3_64().hashLongLongToLong(keyHash, version.micros());
+  /**
+   * Returns whether a value without a majority may get our vote. It may not after a later delete,
+   * or if a TTL change has given its version to different values, as it does in the reference.
+   */
+  public boolean isUncontradicted(long keyHash, RecordHeader value) {
+    boolean mayBeOverwritten =
+        unranked.contains(keyHash) && mostVotes(keyHash) + unknownCount(keyHash) >= majority;
+    boolean mayBeDeleted =
+        holderCount(keyHash) < majority
+            && possibleDeletes.getOrDefault(keyHash, RecordVersion.NONE).isAfter(value.version());
+    return !mayBeOverwritten && !mayBeDeleted;
   }
 
   /**

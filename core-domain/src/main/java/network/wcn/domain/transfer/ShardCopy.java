@@ -299,6 +299,11 @@ public final class ShardCopy {
     return isKept && pass instanceof Pass.Copy ? Optional.of(record) : Optional.empty();
   }
 
+  /** Counts a record of the reference that may be a delete, and so is never stored. */
+  public void onAmbiguousDelete(RecordKey key, RecordHeader header) {
+    tally.ifPresent(votes -> votes.addPossibleDelete(hash(key), header.version()));
+  }
+
   /** Handles a record that a source has sent again, and returns whether to store it. */
   private boolean settles(Pass pass, RecordKey key, StoredRecord record) {
     MajorityTally votes = tally.orElseThrow();
@@ -314,13 +319,14 @@ public final class ShardCopy {
 
   /**
    * A migration cannot wait for a replica that may be gone for good. If that one's vote would
-   * decide, leaving the value out could lose an acknowledged write, so only a tombstone ends it.
+   * decide, leaving the value out could lose an acknowledged write, so it is kept unless a source
+   * contradicts it.
    */
   private boolean takesHighest(MajorityTally votes, long keyHash, StoredRecord record) {
     boolean isUndecided = !sweeps && votes.isUndecided(keyHash);
     return record.isLive(nowUnixSeconds)
         ? (isUndecided || votes.isDisputed(keyHash))
-            && !votes.hasVersionOfRenewal(keyHash, record.header())
+            && votes.isUncontradicted(keyHash, record.header())
         : isUndecided && record.header().kind() == PayloadKind.TOMBSTONE;
   }
 

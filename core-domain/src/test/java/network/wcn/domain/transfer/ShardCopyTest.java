@@ -38,8 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Checks what a database holds after a copy. Replicas are written as one letter each, ours first:
  * {@code o} an old value, {@code O} a later old value, {@code x} a delete of both, {@code y} a
- * young value, {@code r} that value with a later version, and {@code -} nothing. After a renewal,
- * {@code n} is the later old value, and {@code s} the earlier one as the reference has it.
+ * young value, {@code r} that value with a later version, {@code ?} the delete in the reference,
+ * and {@code -} nothing. After a renewal, {@code n} is the later old value, and {@code s} the
+ * earlier one as the reference has it.
  */
 class ShardCopyTest {
   private static final long NOW = 1_800_000_000;
@@ -114,6 +115,9 @@ class ShardCopyTest {
                 key -> assertEquals(unreadAnswer != '?', copy.onAnswer(key, unreadResponse())));
         continue;
       }
+      if (replicas.charAt(pass.source().orElse(0)) == '?') {
+        copy.onAmbiguousDelete(KEY, record('x').orElseThrow().header());
+      }
       Optional<StoredRecord> read =
           pass.source().isPresent() ? record(replicas.charAt(pass.source().getAsInt())) : own;
       Optional<StoredRecord> stored = read.flatMap(record -> copy.toStore(pass, KEY, record));
@@ -158,8 +162,10 @@ class ShardCopyTest {
     "JOIN,   -oo---, -, false, nor does a joiner",
     "JOIN,   -oo--,  o, false, unless the replica that is down may have been the third holder",
     "JOIN,   -oox-,  -, false, and no source has a later delete",
-    "JOIN,   -nnss,  n, false, a stale value does not win with the version of a renewal",
-    "JOIN,   -ssnn,  n, false, whichever is read first",
+    "JOIN,   -oo??,  -, false, or what may be one in the reference",
+    "JOIN,   -nnss,  -, false, values with the version of one renewal cannot be ranked",
+    "JOIN,   -ssnn,  -, false, whichever is read first",
+    "JOIN,   -ooO??, O, false, a delete that a majority has missed ends no dispute",
     "JOIN,   -ooO--, O, false, the highest is taken if a majority has a value but none agrees",
     "JOIN,   -Ooo--, O, false, in whatever order they arrive",
     "REFILL, -oOo-,  O, false, and a rebuild does not wait for such a key",

@@ -7,6 +7,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.disk.DiskBudget;
 import network.wcn.domain.handler.BatchReader;
@@ -487,11 +488,18 @@ public final class SimulatedDatabase {
 
   /** Returns the records whose keys match {@code filter}, as far as our servers take them over. */
   public List<ExportedRecord> export(Predicate<RecordKey> filter) {
+    return sent(filter).filter(this::isTakenOver).toList();
+  }
+
+  /** Returns the records that {@link #export} leaves out. */
+  List<ExportedRecord> ambiguousDeletes(Predicate<RecordKey> filter) {
+    return sent(filter).filter(each -> !isTakenOver(each)).toList();
+  }
+
+  private Stream<ExportedRecord> sent(Predicate<RecordKey> filter) {
     return store.content().entrySet().stream()
         .filter(entry -> filter.test(entry.getKey()))
-        .map(entry -> new ExportedRecord(entry.getKey(), asReceived(entry.getValue())))
-        .filter(this::isTakenOver)
-        .toList();
+        .map(entry -> new ExportedRecord(entry.getKey(), asReceived(entry.getValue())));
   }
 
   private boolean isTakenOver(ExportedRecord sent) {

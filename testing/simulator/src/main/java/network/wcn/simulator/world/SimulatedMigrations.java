@@ -410,6 +410,9 @@ final class SimulatedMigrations {
             .ifPresent(
                 record -> records.add(new SimulatedDatabase.ExportedRecord(copied.key(), record)));
       }
+      databaseOf(slot)
+          .ambiguousDeletes(key -> attempt.shards().contains(ShardId.of(key.key())))
+          .forEach(sent -> copy.onAmbiguousDelete(sent.key(), sent.record().header()));
       // The exported records take a while to arrive, and writes continue meanwhile.
       runLater(3_000 / Math.max(1, attempt.sources().size()), () -> store(records));
     }

@@ -274,7 +274,8 @@ final class ShardCopier implements AutoCloseable {
                     target == Target.OURS || !ReferenceRecords.wouldBecomeDelete(stored.header()))
                 .map(stored -> stored.equals(record) ? frame : DataItem.Frame.of(key, stored))
                 .ifPresent(writer::write);
-          });
+          },
+          (_, key, record) -> copy.onAmbiguousDelete(key, record.header()));
       return writer.end();
     }
   }

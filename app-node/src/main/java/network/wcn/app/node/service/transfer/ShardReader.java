@@ -141,10 +141,15 @@ final class ShardReader {
    * @throws MissedException unless the source confirms that it has sent all records
    */
   void read(ShardSet shards, Receiver receiver) throws MissedException {
+    read(shards, receiver, (_, _, _) -> {});
+  }
+
+  /** Also passes on the {@linkplain ReferenceRecords#isAmbiguousDelete ambiguous deletes}. */
+  void read(ShardSet shards, Receiver receiver, Receiver ofAmbiguous) throws MissedException {
     try {
-      if (!readInOneCall(shards, receiver)) {
+      if (!readInOneCall(shards, receiver, ofAmbiguous)) {
         for (ShardSet.Range range : shards.ranges()) {
-          readInOneCall(ShardSet.EMPTY.with(List.of(range)), receiver);
+          readInOneCall(ShardSet.EMPTY.with(List.of(range)), receiver, ofAmbiguous);
         }
       }
     } catch (LinkException e) {
@@ -155,17 +160,18 @@ final class ShardReader {
   }
 
   /** Reads the shards in one stream. Returns false if it gave up after skipping too many bytes. */
-  private boolean readInOneCall(ShardSet shards, Receiver receiver) throws MissedException {
+  private boolean readInOneCall(ShardSet shards, Receiver receiver, Receiver ofAmbiguous)
+      throws MissedException {
     try (FrameStream stream = open()) {
       boolean isOfReference = !request(stream, shards);
       return receive(
           stream,
           shards,
-          (frame, key, record) -> {
-            if (!(isOfReference && ReferenceRecords.isAmbiguousDelete(record.header()))) {
-              receiver.accept(frame, key, record);
-            }
-          });
+          (frame, key, record) ->
+              (isOfReference && ReferenceRecords.isAmbiguousDelete(record.header())
+                      ? ofAmbiguous
+                      : receiver)
+                  .accept(frame, key, record));
     }
   }
 
