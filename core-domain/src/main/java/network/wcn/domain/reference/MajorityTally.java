@@ -118,8 +118,9 @@ public final class MajorityTally {
   }
 
   /**
-   * Returns whether a value without a majority may get our vote. It may not after a later delete,
-   * or if a TTL change has given its version to different values, as it does in the reference.
+   * Returns whether a value without a majority may get our vote. It may not if an unread replica
+   * may have acknowledged a later delete, or another value to which a TTL change has given the same
+   * version.
    */
   public boolean isUncontradicted(long keyHash, RecordHeader value) {
     boolean mayBeOverwritten =

@@ -179,7 +179,7 @@ class BackupBenchIT {
       Optional<String> dump =
           Optional.of(backups.pathOf(backups.lastSuccess().orElseThrow()).toString());
       measure("verify", () -> backups.verify(dump));
-      measure("restore", () -> backups.restore(Optional.of(store), dump));
+      measure("restore", () -> backups.restore(Optional.of(store), dump, false));
     }
   }
 }
