@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -127,10 +126,11 @@ class GatewayConnectionTest {
   @Test
   void clientsThatReadPromptlyGetFarMoreThanTheBuffersHold() {
     String value = "v".repeat(400_000);
-    List<String> requests = new ArrayList<>(List.of("SET k " + value));
-    requests.addAll(Collections.nCopies(12, "GET k"));
+    String requests = RespClient.encode("SET k " + value) + RespClient.encode("GET k").repeat(12);
+    String replies = "+OK\r\n" + "$400000\r\n%s\r\n".formatted(value).repeat(12);
 
-    List<Long> whole =
+    // Decoding would keep the other clients' virtual threads from reading.
+    List<Boolean> areWhole =
         IntStream.range(0, 14)
             .boxed()
             .gather(
@@ -138,16 +138,15 @@ class GatewayConnectionTest {
                     14,
                     _ -> {
                       try (RespClient prompt = gateway.connect()) {
-                        return prompt.pipeline(requests).stream()
-                            .filter(("$" + value)::equals)
-                            .count();
+                        prompt.send(requests);
+                        return prompt.receive(replies.length()).equals(replies);
                       } catch (IOException e) {
                         throw new UncheckedIOException(e);
                       }
                     }))
             .toList();
 
-    assertEquals(Collections.nCopies(14, 12L), whole);
+    assertEquals(Collections.nCopies(14, true), areWhole);
     assertTrue(hasMetric("wcn_gateway_evicted_connections_total 0"));
   }
 }

@@ -78,6 +78,11 @@ final class RespClient implements AutoCloseable {
     }
   }
 
+  /** Returns the next bytes as they are. */
+  String receive(int length) throws IOException {
+    return new String(in.readNBytes(length), ISO_8859_1);
+  }
+
   String reply() {
     try {
       String line = line();
@@ -99,7 +104,7 @@ final class RespClient implements AutoCloseable {
   }
 
   private String sized(int length) throws IOException {
-    String raw = new String(in.readNBytes(length), ISO_8859_1);
+    String raw = receive(length);
     in.skipNBytes(2);
     return UNPRINTABLE
         .matcher(raw)
