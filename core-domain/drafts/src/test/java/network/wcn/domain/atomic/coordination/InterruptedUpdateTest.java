@@ -3,6 +3,7 @@ package network.wcn.domain.atomic.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.atomic.log.KeyLog;
@@ -69,7 +70,8 @@ class InterruptedUpdateTest {
 
   @Test
   void aLogThatOutlivesTheTombstoneOfALaterDeleteRevivesNothing() {
-    StoredRecord log = replicas.stores.getFirst().get(KeyLog.stateKey(ReplicatedMap.KEY));
+    StoredRecord log =
+        Objects.requireNonNull(replicas.stores.getFirst().get(KeyLog.stateKey(ReplicatedMap.KEY)));
     replicas.store(ReplicatedMap.field("b"), StoredRecord.tombstone(hash.clientTime()), 0, 1, 2);
     replicas.gcHorizonSeconds += 2 * DAY;
     pass(2 * DAY);
