@@ -176,7 +176,7 @@ final class BackupCommand extends CommandGroup {
       description = {
         "Replaces the database with a backup.",
         "Uses the admin port if a server has the database open, and otherwise works"
-            + " directly on the directory. The previous database is kept until the next backup.",
+            + " directly on the directory. The previous database is kept until the first backup after the rebuild.",
         "Acquire the maintenance permit first. After the restore, the operator's nodes"
             + " copy newer writes from the other replicas, and remove values older than 23"
             + " hours that a majority of replicas lacks.",

@@ -300,7 +300,7 @@ class RestoreIT extends BackupFixture {
   }
 
   @Test
-  void whatWasThereBeforeARestoreIsKeptUntilTheNextBackup() throws IOException {
+  void whatWasThereBeforeARestoreIsKeptUntilTheFirstBackupAfterTheRebuild() throws IOException {
     try (TestDatabase shop = new TestDatabase(directory)) {
       Backups backups = shop.backups();
       shop.fill(10, "old", 1);
@@ -309,6 +309,11 @@ class RestoreIT extends BackupFixture {
       backups.restore(Optional.of(shop.store), nameOf(row), false);
       Path kept = shop.database.resolve("replaced-2025-09-18T12-00-00Z");
       assertEquals(10, recordsOf(shop.engine.examine(kept)).size());
+      shop.clockSeconds.incrementAndGet();
+      backups.backUp(shop.store);
+      assertTrue(Files.exists(kept));
+
+      shop.store.missing().markComplete();
       shop.clockSeconds.incrementAndGet();
       backups.backUp(shop.store);
       assertFalse(Files.exists(kept));
