@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.atomic.log.KeyLogFormat;
 import network.wcn.domain.atomic.log.KeyRead;
@@ -137,13 +138,18 @@ public final class KeyCoordination extends Proposer {
 
   @Override
   ReplicaRequest acceptUnchanged(BallotRound votes) {
+    // A new ballot must not revive lapsed writes. The time may be far off, so all outcomes stay.
+    boolean hasNoWrites =
+        latestLog(votes, votes.clocks().passed()).filter(log -> log.writes().isEmpty()).isPresent();
+    Bytes stored =
+        votes.latest().getValue().log().orElseGet(() -> KeyLogFormat.encode(KeyLog.EMPTY));
     return new ReplicaRequest.Accept(
         selection.key(),
         ballot(),
-        latestLog(votes, votes.clocks().passed())
-            .map(KeyLogFormat::encode)
-            .or(votes.latest().getValue()::log)
-            .orElseThrow());
+        hasNoWrites
+            ? KeyLogFormat.encode(
+                KeyLogFormat.decode(selection.key(), stored).orElseThrow().withoutWrites())
+            : stored);
   }
 
   private Optional<KeyLog> latestLog(BallotRound votes, long nowUnixMillis) {
