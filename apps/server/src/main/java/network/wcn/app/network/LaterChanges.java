@@ -97,6 +97,10 @@ record LaterChanges(
     Optional<ViewBackup> saved =
         related.filter(
             view -> !isSuperseded && (!isRehearsal || view.network().equals(backup.network())));
+    if (saved.filter(view -> hasMissedChanges(view, backup, sealed)).isPresent()) {
+      throw new CommandException(
+          "the backup has grants, revocations or child networks that this directory has not seen, and there may be later ones. Pass the --key-file in the directory that made the last change, or a copy of the key outside any directory");
+    }
     return new LaterChanges(
         backup.view(),
         sealed.withOwner(owner),
@@ -147,6 +151,16 @@ record LaterChanges(
         || saved.view().operatorSlots().stream()
             .flatMap(Optional::stream)
             .anyMatch(entry -> new OnChainData(key).matchesKey(entry).orElse(false));
+  }
+
+  private static boolean hasMissedChanges(ViewBackup saved, ViewBackup backup, NetworkPlan plan) {
+    if (mayBeNewer(saved, backup)) {
+      return false;
+    }
+    Set<PeerId> clients = ObservedNetwork.of(saved.view(), plan).listedClients();
+    KeySpaceRegistry keySpaces = KeySpaceSettings.in(saved.view().settings());
+    return !clients.equals(ObservedNetwork.of(backup.view(), plan).listedClients())
+        || !keySpaces.equals(KeySpaceSettings.in(backup.view().settings()));
   }
 
   /** A network that was restored before has another address, and counts its versions anew. */

@@ -199,6 +199,14 @@ class RestoreCommandTest {
     assertEquals(later.clients(), restoredFrom("lost", "again", "--rehearsal").clients());
   }
 
+  @Test
+  void aDirectoryThatHasMissedAnotherAdministratorsGrantIsRefused() throws IOException {
+    backUp(restored("lost", "--host 127.0.0.1").withClient("shop", Client.of(SecretKey.random())));
+
+    assertThat(restoreFrom("lost", "again", "--rehearsal").err())
+        .contains("that this directory has not seen");
+  }
+
   private static ContractView withNextVersion(ContractView view) {
     return new ContractView(
         view.owner(),
