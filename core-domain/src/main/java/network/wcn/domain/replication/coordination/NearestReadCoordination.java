@@ -10,6 +10,7 @@ import network.wcn.domain.replication.LogStatus;
 import network.wcn.domain.replication.ReplicaMetadata.OfKey;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
+import network.wcn.domain.replication.RequestTrailer;
 import network.wcn.domain.replication.RequestTrailer.Detail;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.routing.NearestRead;
@@ -46,6 +47,15 @@ public final class NearestReadCoordination extends ParentCoordination {
   protected void askFirst() {
     ReplicaRequest request =
         switch (read) {
+          // Without a trailer, the page would have the limits of the reference.
+          case Operation.HScan scan ->
+              new ReplicaRequest.Read(
+                  scan,
+                  Optional.of(
+                      new RequestTrailer.Read(
+                          Detail.FULL,
+                          context.nowUnixMillis() / 1_000,
+                          RequestTrailer.Scope.LIVE)));
           case Operation.Read plain -> calls.plainRequest(plain);
           case Operation.ReadKey(var selection) ->
               new ReplicaRequest.ReadKey(selection, Detail.FULL, context.nowUnixMillis());

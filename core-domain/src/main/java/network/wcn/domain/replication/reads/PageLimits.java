@@ -10,14 +10,15 @@ import network.wcn.domain.operation.Operation;
  *     lists
  * @param maxBytes the limit on a page's fields and values together; its first field may be larger
  * @param maxCounted the limit on fields in one segment of a count or a scan
- * @param maxWholeEntries the limit on live fields in {@link WholePages}; 0 for no such pages
+ * @param hasWholePages whether {@link WholePages} answers a scan without a trailer
  */
-public record PageLimits(int maxEntries, int maxBytes, int maxCounted, int maxWholeEntries) {
+public record PageLimits(int maxEntries, int maxBytes, int maxCounted, boolean hasWholePages) {
   /**
    * Sized so that a page fits into one frame with its headers, and a segment is counted in a
    * fraction of a second.
    */
-  public static final PageLimits DEFAULT = new PageLimits(10_000, 4 << 20, 50_000, 100_000);
+  public static final PageLimits DEFAULT =
+      new PageLimits(10_000, 4 << 20, 50_000, /* hasWholePages= */ true);
 
   /** Newer databases of the reference reject a scan for more fields. */
   public static final int MAX_ENTRIES_OF_REFERENCE = 5_000;
@@ -37,7 +38,7 @@ public record PageLimits(int maxEntries, int maxBytes, int maxCounted, int maxWh
 
   /** Creates limits that apply to every request alike. */
   public PageLimits(int maxEntries, int maxBytes, int maxCounted) {
-    this(maxEntries, maxBytes, maxCounted, /* maxWholeEntries= */ 0);
+    this(maxEntries, maxBytes, maxCounted, /* hasWholePages= */ false);
   }
 
   /** Creates limits in which a segment of a count has as many fields as a page. */

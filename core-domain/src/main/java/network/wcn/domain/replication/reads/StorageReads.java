@@ -103,8 +103,10 @@ public record StorageReads(
                           now)
                       .digest()
                       .liveCount()));
+      case Operation.HScan scan when requested.isEmpty() && limits.hasWholePages() ->
+          WholePages.answer(scan, wider -> readPlain(scan, wider, now));
       case Operation.HScan scan ->
-          StorageResponse.of(new Answer.Page(readPlain(scan, requested.isEmpty(), now)));
+          StorageResponse.of(new Answer.Page(readPlain(scan, limits, now)));
     };
   }
 
@@ -157,17 +159,10 @@ public record StorageReads(
         OptionalLong.empty());
   }
 
-  private MapPage readPlain(Operation.HScan scan, boolean mayBeOfReference, long now) {
+  private MapPage readPlain(Operation.HScan scan, PageLimits pageLimits, long now) {
     RequestTrailer.Page wanted = plain(/* isCount= */ false);
-    if (mayBeOfReference && limits.maxWholeEntries() > 0) {
-      PageLimits wider = WholePages.limits(limits);
-      MapPage whole =
-          build(scan.mapKey(), scan.cursor(), wanted, wider.entriesOf(scan), wider, now).page();
-      if (!WholePages.isCut(scan, whole) && WholePages.fitsFrame(whole)) {
-        return whole;
-      }
-    }
-    return build(scan.mapKey(), scan.cursor(), wanted, limits.entriesOf(scan), limits, now).page();
+    return build(scan.mapKey(), scan.cursor(), wanted, pageLimits.entriesOf(scan), pageLimits, now)
+        .page();
   }
 
   private PageBuilder build(

@@ -1,22 +1,27 @@
 package network.wcn.domain.replication.reads;
 
+import java.util.function.Function;
 import network.wcn.domain.Bytes;
+import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
 import network.wcn.domain.operation.MapEntry;
 import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.replication.StorageResponse;
 
 /**
- * Decides when a request without a trailer gets all the fields that it asks for, beyond the usual
- * {@link PageLimits}.
+ * Answers a scan without a trailer as the reference's databases do: with all the fields that it
+ * asks for, or not at all.
  *
- * <p>The reference's databases never end a page early. Unless three pages match, its coordinator
- * returns the fields that three have, and says that more follow only if three say so. A shorter
- * page from us would thus end the map. It is harmless only if the whole page exceeds a frame,
- * because the reference's databases then fail.
+ * <p>Unless three pages match, the reference's coordinator returns the fields that three have, and
+ * says that more follow only if three say so. A shorter page from us would thus end the map. And if
+ * only our databases answered, it would drop each field on which any of them differs.
  */
 final class WholePages {
   private static final int FRAME_BYTES = 8 << 20;
+  private static final PageLimits LIMITS =
+      new PageLimits(PageLimits.MAX_ENTRIES_OF_REFERENCE, FRAME_BYTES);
 
   /** The result's tag, and the flag that more follows. */
   private static final int FLAG_BYTES = 2;
@@ -29,16 +34,20 @@ final class WholePages {
 
   private WholePages() {}
 
-  static PageLimits limits(PageLimits usual) {
-    return new PageLimits(usual.maxWholeEntries(), FRAME_BYTES);
+  static StorageResponse answer(Operation.HScan scan, Function<PageLimits, MapPage> read) {
+    long count = Integer.toUnsignedLong(scan.count());
+    if (count <= LIMITS.maxEntries()) {
+      MapPage page = read.apply(LIMITS);
+      if (!(page.hasNext() && page.entries().size() < count) && fitsFrame(page)) {
+        return StorageResponse.of(new Answer.Page(page));
+      }
+    }
+    return StorageResponse.of(
+        Refusal.invalid(
+            "through a node of the reference, a page has at most 5,000 fields and 8 MiB"));
   }
 
-  /** Returns whether a limit has ended the page before the requested number of fields. */
-  static boolean isCut(Operation.HScan scan, MapPage page) {
-    return page.hasNext() && page.entries().size() < Integer.toUnsignedLong(scan.count());
-  }
-
-  static boolean fitsFrame(MapPage page) {
+  private static boolean fitsFrame(MapPage page) {
     long bytes = FLAG_BYTES + varintBytes(page.entries().size());
     boolean hasDetails = false;
     for (MapEntry entry : page.entries()) {

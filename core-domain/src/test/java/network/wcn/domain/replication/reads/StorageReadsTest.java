@@ -204,7 +204,7 @@ class StorageReadsTest {
   void aPageEndsBeforeTheFirstLiveFieldThatDoesNotFit() {
     store(LIVE, LIVE, DELETED, LIVE, LIVE);
     assertEquals("a+", text(plain(scan(0))));
-    assertEquals("abde", text(plain(scan(-1))));
+    assertEquals("abde", text(ask(scan(-1), Detail.FULL, Scope.LIVE).answer()));
 
     limits = new PageLimits(100, 10);
     assertEquals("ab+", text(plain(scan(9))));
@@ -325,18 +325,20 @@ class StorageReadsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"7, 7", "8, 3"})
-  void aCoordinatorOfTheReferenceGetsTheWholePageIfItFitsIntoAFrame(int megabytes, int returned) {
+  @CsvSource({"7, 5000, true", "8, 100, false", "1, 5001, false"})
+  void aCoordinatorOfTheReferenceGetsTheWholePageOrARefusal(
+      int megabytes, int count, boolean isAnswered) {
     store(
         Collections.nCopies(
                 megabytes, new StoredRecord(LIVE.header(), Bytes.wrap(new byte[1 << 20])))
             .toArray(StoredRecord[]::new));
 
-    MapPage page =
-        ((Answer.Page) ((StorageResponse.Succeeded) answer(scan(100), Optional.empty())).answer())
-            .page();
+    StorageResponse response = answer(scan(count), Optional.empty());
 
-    assertEquals(returned, page.entries().size());
-    assertEquals(returned < megabytes, page.hasNext());
+    assertEquals(
+        isAnswered ? Optional.of(megabytes) : Optional.empty(),
+        response instanceof StorageResponse.Succeeded(Answer.Page(MapPage page), var _)
+            ? Optional.of(page.entries().size())
+            : Optional.empty());
   }
 }

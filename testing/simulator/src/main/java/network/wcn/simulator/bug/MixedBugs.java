@@ -40,7 +40,7 @@ final class MixedBugs {
               "aShortPageEndsTheMapAtACoordinatorOfTheReference",
               2,
               "StorageReads",
-              "limits.maxWholeEntries() > 0",
+              "limits.hasWholePages()",
               "false"));
 
   private MixedBugs() {}

@@ -104,8 +104,7 @@ public final class SimulatedDatabase {
     StorageReads reads =
         new StorageReads(
             store,
-            new PageLimits(
-                pageEntries, PAGE_BYTES, pageEntries, PageLimits.DEFAULT.maxWholeEntries()),
+            new PageLimits(pageEntries, PAGE_BYTES, pageEntries, /* hasWholePages= */ true),
             () -> replica.unreadableShards(),
             /* isOverdue= */ () -> false,
             () -> gc.status().gcHorizonSeconds());
