@@ -81,6 +81,11 @@ public record MapHeader(
         : Optional.empty();
   }
 
+  /** Returns the key to which a single record, a field or a header belongs. */
+  public static MapKey ownerOf(RecordKey key) {
+    return mapOf(key).orElseGet(() -> new MapKey(key.namespace(), key.key()));
+  }
+
   /** Returns the header in a stored record, even if the record has expired. */
   public static MapHeader of(Optional<StoredRecord> stored) {
     return MapState.of(stored).header();

@@ -16,6 +16,11 @@ public record Loss(Cause cause, long sinceUnixMicros) {
      */
     RESTORED,
     /** It has lost files or records, is a copy or a snapshot, or was declared incomplete. */
-    LOST
+    LOST,
+    /**
+     * It has lost nothing, but has had no repair for so long that peers of release 0.8.0 may have
+     * purged tombstones without it. Only their statuses can tell.
+     */
+    AWAY
   }
 }

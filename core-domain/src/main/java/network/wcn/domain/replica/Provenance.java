@@ -2,7 +2,7 @@ package network.wcn.domain.replica;
 
 /**
  * What a database knows of the past of its records. A rebuild needs it to tell a deleted value from
- * a lost one ({@code ShardCopy}).
+ * a lost one ({@code RebuildSweep}).
  *
  * @param acceptedLossMicros the latest accepted loss of this database, or of one from which its
  *     records were copied; 0 if none. It may lack values that were written until then

@@ -39,6 +39,7 @@ import network.wcn.domain.replica.ReplicaEvent.ReferenceDeliveryLost;
 import network.wcn.domain.replica.ReplicaEvent.Released;
 import network.wcn.domain.replica.ReplicaEvent.RequestReceived;
 import network.wcn.domain.replica.ReplicaEvent.Restored;
+import network.wcn.domain.replica.ReplicaEvent.WasAway;
 import network.wcn.domain.replication.ReplicaMessages;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.StorageRequest;
@@ -214,10 +215,8 @@ public final class Replica {
               .with(provenance().after(restore));
       case LossInherited(long sinceUnixMicros) ->
           with(provenance().withAcceptedLoss(sinceUnixMicros));
-      case Distrusted unused when dataPhase() == NEW -> this;
-      case Distrusted(long nowUnixMicros) ->
-          markLost(ShardSet.ALL, nowUnixMicros)
-              .withCause(loss().map(Loss::cause).orElse(Loss.Cause.RESTORED));
+      case Distrusted(long nowUnixMicros) -> distrust(Loss.Cause.RESTORED, nowUnixMicros);
+      case WasAway(long nowUnixMicros) -> distrust(Loss.Cause.AWAY, nowUnixMicros);
       case RebuildReported(var reported) when reported.since() > missing().since() ->
           withMissing(missing().merge(reported)).withCause(Loss.Cause.LOST);
       case RebuildReported(var reported) -> withMissing(missing().merge(reported));
@@ -283,6 +282,15 @@ public final class Replica {
         ? this
         : withMissing(new MissingShards(since, missing().shards().with(shards)))
             .withCause(Loss.Cause.LOST);
+  }
+
+  /** Marks all shards as missing, and keeps the cause of an earlier loss. */
+  private Replica distrust(Loss.Cause cause, long nowUnixMicros) {
+    // A long absence may need no rebuild, so it must not hide a cause that does.
+    Optional<Loss.Cause> earlier = loss().map(Loss::cause).filter(old -> old != Loss.Cause.AWAY);
+    return dataPhase() == NEW
+        ? this
+        : markLost(ShardSet.ALL, nowUnixMicros).withCause(earlier.orElse(cause));
   }
 
   private Replica withNoMissingShards(ReplicaPhase next) {

@@ -55,6 +55,9 @@ public sealed interface ReplicaEvent {
    */
   record Distrusted(long nowUnixMicros) implements ReplicaEvent {}
 
+  /** The database has had no repair for days; see {@link Loss.Cause#AWAY}. */
+  record WasAway(long nowUnixMicros) implements ReplicaEvent {}
+
   /** A coordinator's read or write has arrived. */
   record RequestReceived(long keyspaceVersion) implements ReplicaEvent {}
 

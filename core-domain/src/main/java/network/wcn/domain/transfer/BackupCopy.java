@@ -144,7 +144,7 @@ public final class BackupCopy {
    */
   public Optional<StoredRecord> toStore(int slot, RecordKey key, StoredRecord record) {
     Optional<MapKey> logged = KeyLog.keyOf(key);
-    MapKey owner = logged.orElseGet(() -> ownerOf(key));
+    MapKey owner = logged.orElseGet(() -> MapHeader.ownerOf(key));
     Retry retry = retries.map(keys -> keys.get(owner)).orElse(null);
     if (retries.isPresent() && retry == null) {
       return Optional.empty();
@@ -160,10 +160,6 @@ public final class BackupCopy {
     }
     addWitness(slot, state);
     return isNew ? Optional.of(withPurgePending(key, record)) : Optional.empty();
-  }
-
-  private static MapKey ownerOf(RecordKey key) {
-    return MapHeader.mapOf(key).orElseGet(() -> new MapKey(key.namespace(), key.key()));
   }
 
   private void addWitness(int slot, State state) {
@@ -189,7 +185,7 @@ public final class BackupCopy {
     Map<MapKey, Retry> before = retries.orElse(Map.of());
     Map<MapKey, Retry> next = new HashMap<>();
     for (State state : unconfirmed.keySet()) {
-      MapKey key = ownerOf(state.key);
+      MapKey key = MapHeader.ownerOf(state.key);
       if (state.key instanceof RecordKey.Field || logs.containsKey(key)) {
         Retry last = before.getOrDefault(key, new Retry(/* isCheck= */ false, RecordVersion.NONE));
         next.put(key, new Retry(/* isCheck= */ !ballotOf(key).isAfter(last.ballot), ballotOf(key)));

@@ -11,6 +11,7 @@ import network.wcn.domain.membership.DataMark;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Loss;
+import network.wcn.domain.upgrade.GivenUpReplicas;
 
 /**
  * Asks the replicas of a rebuild why they are incomplete, and decides whether the rebuild may end
@@ -28,8 +29,8 @@ import network.wcn.domain.replica.Loss;
  * <p>Any other replica has an <em>unaccepted</em> loss, and the rebuild waits for its owner.
  *
  * <p>Before such a rebuild ends, our database inherits the latest of those losses, so that later
- * rebuilds do not take what it lacks for deleted ({@link ShardCopy}). That includes the start of a
- * new network, because its machines may have been reinstalled, and get their backups later.
+ * rebuilds do not take what it lacks for deleted ({@link RebuildSweep}). That includes the start of
+ * a new network, because its machines may have been reinstalled, and get their backups later.
  */
 public final class LossSurvey {
   /** Stands for our own database where a slot is expected. */
@@ -71,6 +72,9 @@ public final class LossSurvey {
 
     /** The time of the latest accepted loss of records that it has reported; 0 if none. */
     long acceptedLossMicros;
+
+    /** The time of its latest round of repair; 0 if it has had none, or has lost records since. */
+    long roundSeconds;
   }
 
   LossSurvey() {}
@@ -138,6 +142,8 @@ public final class LossSurvey {
               .map(Loss::sinceUnixMicros)
               .orElse(0L);
       replica.acceptedLossMicros = Math.max(sinceMicros, status.provenance().acceptedLossMicros());
+      boolean hasItsRecords = loss.filter(known -> known.cause() != Loss.Cause.AWAY).isEmpty();
+      replica.roundSeconds = hasItsRecords ? status.history().roundSeconds() : 0;
     }
     if (poll.request() instanceof RepairRequest.InheritLoss(long sinceUnixMicros)) {
       inheritedLossMicros = sinceUnixMicros;
@@ -158,11 +164,30 @@ public final class LossSurvey {
     return latestMicros <= inheritedLossMicros;
   }
 
+  /**
+   * Returns whether our database was only {@linkplain Loss.Cause#AWAY away} together with the other
+   * replicas, and so needs no rebuild. Any majority includes one that would have gone on without
+   * it.
+   */
+  boolean wasAwayWithMajority(ShardTransfer transfer) {
+    Respondent own = respondent(OWN);
+    List<Long> rounds =
+        transfer.others().stream()
+            .map(slot -> respondent(slot).roundSeconds)
+            .filter(round -> round != 0)
+            .toList();
+    return !own.isComplete
+        && own.roundSeconds != 0
+        && 1 + rounds.size() >= transfer.majority()
+        && rounds.stream()
+            .noneMatch(round -> GivenUpReplicas.wasLeftBehind(own.roundSeconds, round));
+  }
+
   private static boolean isAccepted(Loss.Cause cause, boolean mayHaveHadData) {
     return switch (cause) {
       case EMPTY -> !mayHaveHadData;
       case RESTORED -> true;
-      case LOST -> false;
+      case LOST, AWAY -> false;
     };
   }
 

@@ -4,7 +4,6 @@ import com.dynatrace.hash4j.hashing.HashStream64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,24 +11,17 @@ import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
-import network.wcn.domain.Bytes;
-import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.identity.Namespace;
-import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.LiveRecord;
-import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
-import network.wcn.domain.record.Retention;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.reference.MajorityTally;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
-import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
@@ -44,46 +36,26 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * If a rebuild finds no majority for a key, it asks the replicas that send no shards, as those of
  * the reference do not. Records of verified namespaces are signed, and are always stored.
  *
- * <p>A rebuild from a complete majority then removes the old values that no source has sent, or in
- * compatible mode that a majority lacks. The local database may have been restored to a time before
- * their deletes, whose tombstones it had confirmed.
+ * <p>A partial copy has a single source, and so asks the other replicas for every value. It leaves
+ * out only those that a majority lacks.
  *
- * <p>After an accepted loss, absence can also mean "lost". So every copy passes the sources' latest
- * accepted loss on to the local database, and <b>a value is removed only if a majority has had it
- * since that loss</b>: it was written later, or a later round of repair has confirmed it.
- *
- * <p>A late restore also loses the values of each key that an atomic step has decided on since that
- * loss. The step has seen the key without them, so a mixture would be a state that never existed.
+ * <p>A rebuild from a complete majority ends with a {@link RebuildSweep}. For the sake of later
+ * ones, a copy passes the sources' latest accepted loss on to the local database.
  *
  * <p>Not thread-safe.
  *
  * @see "docs/internals/consistency.md#deletes-and-tombstone-gc"
  */
 public final class ShardCopy {
-  /** A value with an older version is not an atomic write in flight. */
-  private static final long MAX_BACKDATING_SECONDS = 600;
-
   private final List<Pass> passes = new ArrayList<>();
   private final Queue<Pass> remaining = new ArrayDeque<>();
   private final Attempt attempt;
   private final Optional<MajorityTally> tally;
   private final boolean isNative;
   private final boolean sweeps;
-  private final Set<Long> sentKeyHashes = new HashSet<>();
-
-  /** The hashes of the maps whose log has a ballot after {@link #lostUpTo}. */
-  private final Set<Long> decidedMapHashes = new HashSet<>();
-
   private final long nowUnixSeconds;
-
-  /** The sources may have lost the values up to this version. */
-  private RecordVersion lostUpTo = RecordVersion.NONE;
-
-  /** A majority had all local values that were a day old at this Unix time. */
-  private long roundSeconds;
-
-  private OptionalInt silentSource = OptionalInt.empty();
-  private int missingStatusCount;
+  private SourceStatuses statuses = SourceStatuses.NONE;
+  private RebuildSweep sweep;
 
   /** The keys for which the sources of a rebuild have shown no majority. */
   private final Set<RecordKey> undecidedKeys = new LinkedHashSet<>();
@@ -134,15 +106,17 @@ public final class ShardCopy {
     record Sweep() implements Pass {}
   }
 
+  /** A source at which the copy fails, once it has no more passes. */
+  public record FailedSource(int slot, String reason) {}
+
   /** Plans a copy. */
   public ShardCopy(Attempt attempt, boolean isNative, long nowUnixSeconds) {
     this.attempt = attempt;
     this.isNative = isNative;
     this.nowUnixSeconds = nowUnixSeconds;
     ShardTransfer transfer = attempt.transfer();
-    boolean isSingle =
-        attempt.isPartial() || transfer.replaced().stream().anyMatch(attempt.sources()::contains);
-    boolean votes = !isNative && !isSingle;
+    boolean votes =
+        !isNative && transfer.replaced().stream().noneMatch(attempt.sources()::contains);
     if (votes && transfer.purpose() == Purpose.STAY) {
       passes.add(new Pass.Vote());
     }
@@ -155,6 +129,7 @@ public final class ShardCopy {
     if (sweeps) {
       passes.add(new Pass.Sweep());
     }
+    this.sweep = new RebuildSweep(statuses, /* roundSeconds= */ 0, isNative, nowUnixSeconds);
     remaining.addAll(passes);
   }
 
@@ -166,35 +141,18 @@ public final class ShardCopy {
    */
   public Optional<RepairRequest> readStatuses(
       RepairReply own, IntFunction<RepairReply> statusOfSlot) {
-    if (isPartial()) {
-      return Optional.empty();
+    statuses = SourceStatuses.read(attempt, statusOfSlot, isNative, nowUnixSeconds);
+    long roundSeconds =
+        own instanceof RepairReply.Status status
+            ? status.provenance().roundOfRecords(status.history().roundSeconds())
+            : 0;
+    sweep = new RebuildSweep(statuses, roundSeconds, isNative, nowUnixSeconds);
+    // Only its status shows whether an incomplete database is stale.
+    if (statuses.stale().isPresent() || (isPartial() && statuses.silent().isPresent())) {
+      stage = Stage.DONE;
+      remaining.clear();
     }
-    if (own instanceof RepairReply.Status status) {
-      roundSeconds = status.provenance().roundOfRecords(status.history().roundSeconds());
-    }
-    List<Integer> slots =
-        Stream.concat(attempt.sources().stream(), attempt.emptySlots().stream())
-            .distinct()
-            .toList();
-    missingStatusCount = Math.min(slots.size(), attempt.transfer().majority());
-    for (int slot : slots) {
-      RepairReply reply = statusOfSlot.apply(slot);
-      boolean isSource = attempt.sources().contains(slot);
-      // An operator that was empty may have lost its disk since then, and its provenance with it.
-      boolean isMissing =
-          reply instanceof RepairReply.Failed
-              || (isNative && reply instanceof RepairReply.Unsupported)
-              || (!isSource
-                  && reply instanceof RepairReply.Status status
-                  && status.loss().isPresent());
-      missingStatusCount -= isMissing ? 0 : 1;
-      if (isMissing && isSource) {
-        silentSource = OptionalInt.of(slot);
-      }
-      if (reply instanceof RepairReply.Status status) {
-        lostUpTo = lostUpTo.max(new RecordVersion(status.provenance().acceptedLossMicros()));
-      }
-    }
+    RecordVersion lostUpTo = statuses.lostUpTo();
     return lostUpTo.isNone()
         ? Optional.empty()
         : Optional.of(new RepairRequest.InheritLoss(lostUpTo.micros()));
@@ -287,14 +245,11 @@ public final class ShardCopy {
       return Optional.of(record).filter(unused -> isPlain && settles(pass, key, record));
     }
     if (sweeps) {
-      sentKeyHashes.add(hash(key));
-      KeyLog.keyOf(key)
-          .filter(unused ->
-              isNative && !lostUpTo.isNone() && record.header().version().isAfter(lostUpTo))
-          .ifPresent(map -> decidedMapHashes.add(hash(map.namespace(), map.key()).getAsLong()));
+      sweep.onSent(key, record.header());
     }
     boolean isKept =
         !isPlain
+            || (isPartial() && !record.isLive(nowUnixSeconds))
             || tally.map(votes -> votes.add(passes.indexOf(pass), hash(key), record)).orElse(true);
     return isKept && pass instanceof Pass.Copy ? Optional.of(record) : Optional.empty();
   }
@@ -318,9 +273,9 @@ public final class ShardCopy {
   }
 
   /**
-   * A migration cannot wait for a replica that may be gone for good. If that one's vote would
-   * decide, leaving the value out could lose an acknowledged write, so it is kept unless a source
-   * contradicts it.
+   * A migration or a partial copy cannot wait for a replica that may be gone for good. If that
+   * one's vote would decide, leaving the value out could lose an acknowledged write, so it is kept
+   * unless a source contradicts it.
    */
   private boolean takesHighest(MajorityTally votes, long keyHash, StoredRecord record) {
     boolean isUndecided = !sweeps && votes.isUndecided(keyHash);
@@ -344,54 +299,26 @@ public final class ShardCopy {
     return true;
   }
 
-  /**
-   * A younger value may be a write in flight. Had it been deleted, the sources would have its
-   * tombstone.
-   */
   private Optional<StoredRecord> sweep(RecordKey key, RecordHeader local) {
-    long keyHash = hash(key);
-    tally.ifPresent(votes -> votes.addLocal(keyHash, local));
-    boolean isLacked =
-        !sentKeyHashes.contains(keyHash)
-            || tally.filter(votes -> votes.isOutvoted(keyHash)).isPresent();
-    return isLacked
-            && local.isLive(nowUnixSeconds)
-            && ((Retention.isDayOld(local, nowUnixSeconds) && cannotHaveBeenLost(local))
-                || isOfEarlierKey(key, local))
+    tally.ifPresent(votes -> votes.addLocal(hash(key), local));
+    boolean isOutvoted = tally.filter(votes -> votes.isOutvoted(hash(key))).isPresent();
+    return sweep.removes(key, local, isOutvoted)
         ? Optional.of(StoredRecord.tombstone(local.version().next()))
         : Optional.empty();
   }
 
-  private boolean isOfEarlierKey(RecordKey key, RecordHeader local) {
-    MapKey map = MapHeader.mapOf(key).orElseGet(() -> new MapKey(key.namespace(), key.key()));
-    return !local.version().isAfter(lostUpTo)
-        && local.version().unixSeconds() + MAX_BACKDATING_SECONDS < nowUnixSeconds
-        && decidedMapHashes.contains(hash(map.namespace(), map.key()).getAsLong());
-  }
-
-  private boolean cannotHaveBeenLost(RecordHeader local) {
-    // A round compares only values that are a day old. The others were fetched within that day.
-    boolean isConfirmedSinceLoss =
-        roundSeconds > lostUpTo.unixSeconds() + ReplicaClocks.SKEW_MILLIS / 1_000
-            && (Retention.isDayOld(local, roundSeconds)
-                || roundSeconds + Retention.TOMBSTONE_TTL_SECONDS <= nowUnixSeconds);
-    return silentSource.isEmpty()
-        && missingStatusCount <= 0
-        && (local.valueVersion().isAfter(lostUpTo) || isConfirmedSinceLoss);
-  }
-
-  /** Returns a source that has sent no status. The copy fails there, once all passes have run. */
-  public OptionalInt silentSource() {
-    return silentSource;
+  /** Returns a source whose status rules it out. */
+  public Optional<FailedSource> failedSource() {
+    return statuses.stale().or(statuses::silent);
   }
 
   /** Returns why a rebuild may not count this copy, once all passes have run. */
   public Optional<String> problem() {
-    if (missingStatusCount > 0) {
+    if (!statuses.areEnough()) {
       return Optional.of("too few of the other replicas have sent their status");
     }
     long undecided = undecidedCount();
-    return undecided == 0
+    return undecided == 0 || isPartial()
         ? Optional.empty()
         : Optional.of(
             undecided
@@ -399,21 +326,21 @@ public final class ShardCopy {
   }
 
   private long undecidedCount() {
-    return tally.filter(unused -> sweeps).map(MajorityTally::undecidedCount).orElse(0L);
+    return tally
+        .filter(unused -> sweeps || isPartial())
+        .map(MajorityTally::undecidedCount)
+        .orElse(0L);
   }
 
-  private static long hash(RecordKey key) {
-    HashStream64 stream = hash(key.namespace(), key.key());
+  static long hash(RecordKey key) {
+    HashStream64 stream =
+        Hashing.xxh3_64()
+            .hashStream()
+            .putByteArray(key.namespace().toBytes().unsafeArray())
+            .putByteArray(key.key().unsafeArray());
     if (key instanceof RecordKey.Field field) {
       stream.putByteArray(field.field().unsafeArray());
     }
     return stream.getAsLong();
-  }
-
-  private static HashStream64 hash(Namespace namespace, Bytes key) {
-    return Hashing.xxh3_64()
-        .hashStream()
-        .putByteArray(namespace.toBytes().unsafeArray())
-        .putByteArray(key.unsafeArray());
   }
 }

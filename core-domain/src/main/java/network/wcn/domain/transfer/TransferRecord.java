@@ -4,6 +4,7 @@ import java.time.Duration;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.domain.upgrade.GivenUpReplicas;
 
 /**
  * The progress of a migration as the operator's database stores it, so that another node can
@@ -20,7 +21,8 @@ import network.wcn.domain.membership.ContractView;
 public record TransferRecord(
     PeerId driver, long savedAt, Stage stage, boolean isClean, long since, ShardSet copied) {
 
-  private static final Duration MAX_REST = Duration.ofDays(6);
+  private static final Duration MAX_REST =
+      Duration.ofSeconds(GivenUpReplicas.MAX_ROUND_AGE_SECONDS);
 
   /**
    * The state of the network's latest migration.

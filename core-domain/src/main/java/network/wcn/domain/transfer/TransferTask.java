@@ -66,9 +66,9 @@ final class TransferTask {
         >= transfer.majority();
   }
 
-  /** Returns whether a majority holds nothing. */
+  /** Returns whether a majority holds nothing, or our database turns out to need no rebuild. */
   boolean needsNoCopy(long nowNanos) {
-    return areEnough(List.of(), nowNanos);
+    return areEnough(List.of(), nowNanos) || losses.wasAwayWithMajority(transfer);
   }
 
   /** Returns the replicas that may hold records which have not been copied yet. */

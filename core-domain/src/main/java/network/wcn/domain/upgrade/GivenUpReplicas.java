@@ -12,6 +12,8 @@ import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.release.Release;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairHistory;
+import network.wcn.domain.repair.RepairReply;
+import network.wcn.domain.replica.Loss;
 
 /**
  * Keeps out the stale values of replicas that an earlier release has given up.
@@ -20,6 +22,11 @@ import network.wcn.domain.repair.RepairHistory;
  * repair, and reads outvoted the values that it still held. Reads no longer do that, so such a
  * replica must be rebuilt before it takes part. That can be necessary for as long as 0.8.0 may run,
  * which is until a later release is finalized.
+ *
+ * <p>A database that has had no round for six days stops serving, and nobody copies from it. Its
+ * age does not show that it was given up, because the whole network may have been off. So it
+ * {@linkplain #wasLeftBehind compares its round with those of the others}, and serves again without
+ * a rebuild if they have not gone on without it.
  */
 public final class GivenUpReplicas {
   private static final Release FIRST_THAT_WAITS = new Release(0, 9, 0);
@@ -28,7 +35,7 @@ public final class GivenUpReplicas {
   /**
    * A day less than those rounds take, because the rounds of peers end at other times than ours.
    */
-  private static final long MAX_ROUND_AGE_SECONDS = 6 * 86_400;
+  public static final long MAX_ROUND_AGE_SECONDS = 6 * 86_400;
 
   private GivenUpReplicas() {}
 
@@ -38,7 +45,7 @@ public final class GivenUpReplicas {
    * @param finalized the release that it knew as finalized in that state. One that was away may
    *     know of none
    */
-  public static boolean needsRebuild(
+  public static boolean mayBeGivenUp(
       GcState saved, Optional<Release> finalized, long nowUnixSeconds) {
     RepairHistory history = saved.history().orElse(null);
     // A joiner lists its peers only after its migration.
@@ -50,7 +57,7 @@ public final class GivenUpReplicas {
     // Before its first round, a database can have been given up only while it was stopped.
     long inSyncSeconds =
         history.roundSeconds() != 0 ? history.roundSeconds() : saved.clock().unixSeconds();
-    return nowUnixSeconds - inSyncSeconds > MAX_ROUND_AGE_SECONDS;
+    return wasLeftBehind(inSyncSeconds, nowUnixSeconds);
   }
 
   /** Returns whether a database has had a repair round. Until then, only its downtime counts. */
@@ -59,12 +66,23 @@ public final class GivenUpReplicas {
   }
 
   /**
-   * Returns whether a database that needs a rebuild has itself given up a peer. It cannot tell
-   * which of the two is stale by now, so it may be rebuilt only from a complete majority, or as its
-   * owner decides.
+   * Returns whether a replica has had a round so much later than ours that it may have given us up.
    */
-  public static boolean hasGivenUpAPeer(GcState saved) {
-    return saved.history().stream().flatMap(GivenUpReplicas::slotsIn).findAny().isPresent();
+  public static boolean wasLeftBehind(long ownRoundSeconds, long otherRoundSeconds) {
+    return otherRoundSeconds - ownRoundSeconds > MAX_ROUND_AGE_SECONDS;
+  }
+
+  /**
+   * Returns whether the replica of a native network with this status must not be copied from. One
+   * of an earlier release does not notice that itself.
+   */
+  public static boolean mayBeStale(RepairReply.Status status, long nowUnixSeconds) {
+    long roundSeconds = status.history().roundSeconds();
+    boolean isOld =
+        status.releases().filter(own -> own.installed().isBefore(FIRST_THAT_WAITS)).isPresent();
+    return isOld
+        ? roundSeconds != 0 && wasLeftBehind(roundSeconds, nowUnixSeconds)
+        : status.loss().filter(loss -> loss.cause() == Loss.Cause.AWAY).isPresent();
   }
 
   /** Returns whether a replica of this network may have been given up. */

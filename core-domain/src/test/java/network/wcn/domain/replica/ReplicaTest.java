@@ -144,6 +144,16 @@ class ReplicaTest {
   }
 
   @Test
+  void aLongAbsenceHidesNoOtherCause() {
+    ReplicaEvent away = new ReplicaEvent.WasAway(NOW);
+    ReplicaEvent complete = new ReplicaEvent.Imported();
+
+    assertEquals(Loss.Cause.AWAY, causeAfter(complete, away, away));
+    assertEquals(Loss.Cause.LOST, causeAfter(new ReplicaEvent.Lost(NOW), away));
+    assertEquals(Loss.Cause.RESTORED, causeAfter(complete, away, new ReplicaEvent.Distrusted(NOW)));
+  }
+
+  @Test
   void aRestoredDatabaseIsNoJoiner() {
     assertFalse(
         CREATED

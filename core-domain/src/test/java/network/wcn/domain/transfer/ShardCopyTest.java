@@ -22,10 +22,13 @@ import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.release.Release;
+import network.wcn.domain.release.ServerReleases;
 import network.wcn.domain.repair.DatabaseGc;
 import network.wcn.domain.repair.GcState;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
+import network.wcn.domain.replica.Loss;
 import network.wcn.domain.replica.Provenance;
 import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.ShardTransfer.Purpose;
@@ -51,6 +54,7 @@ class ShardCopyTest {
       new RecordKey.Single(Owners.OWNER.namespace(), KEY.key());
 
   private boolean isNative = true;
+  private boolean isPartial;
   private Optional<String> problem = Optional.empty();
 
   /** What a replica that sends no shards answers to a read; {@code ?} if it is down. */
@@ -96,7 +100,8 @@ class ShardCopyTest {
     List<Integer> others = purpose == Purpose.JOIN ? List.of(1, 2, 3, 4, 5) : List.of(1, 2, 3, 4);
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), others, purpose);
-    return new ShardCopy(new Attempt(1, transfer, others.subList(0, sources)), isNative, NOW);
+    return new ShardCopy(
+        new Attempt(1, transfer, others.subList(0, sources), isPartial, List.of()), isNative, NOW);
   }
 
   /** Returns the live record that our database ends with. */
@@ -210,6 +215,48 @@ class ShardCopyTest {
 
     assertEquals(record(expected), afterCopy(Purpose.REFILL, replicas), why);
     assertEquals(isUndecided, problem.isPresent(), why);
+  }
+
+  @ParameterizedTest(name = "{3}")
+  @CsvSource({
+    "-o, -, -, a value that the three other replicas lack gets no second vote",
+    "-o, o, o, one that they have is copied",
+    "-o, ?, o, and so is one that they may have",
+    "-x, ?, x, a tombstone needs no vote",
+  })
+  void inCompatibleModeAPartialCopyAsksTheOtherReplicas(
+      String replicas, char answer, char expected, String why) {
+    isNative = false;
+    isPartial = true;
+    unreadAnswer = answer;
+
+    assertEquals(record(expected), storedAfterCopy(Purpose.REFILL, replicas), why);
+    assertEquals(Optional.empty(), problem);
+  }
+
+  @ParameterizedTest(name = "{4}")
+  @CsvSource({
+    "9, 7, true,  false, a database that does not know yet whether it was given up",
+    "8, 7, false, false, one of 0.8.0 that has missed six days of repair",
+    "8, 5, false, true,  but not after five days",
+    "9, 7, false, true,  and GC has waited for one of this release",
+  })
+  void nothingIsCopiedFromAReplicaThatMayBeStale(
+      int minor, int roundDaysAgo, boolean wasAway, boolean isRead, String why) {
+    RepairReply source =
+        TransferScheduleTest.statusWith(
+                Optional.of(new Loss(Loss.Cause.AWAY, 1)).filter(_ -> wasAway),
+                NOW - roundDaysAgo * 24 * HOUR)
+            .withReleases(new ServerReleases(new Release(0, minor, 0), Optional.empty()));
+    isPartial = wasAway;
+    ShardCopy copy = copy(Purpose.REFILL, wasAway ? 1 : 4);
+
+    var _ =
+        copy.readStatuses(
+            statusWith(Provenance.NONE), slot -> slot == 1 ? source : statusWith(Provenance.NONE));
+
+    assertEquals(isRead, copy.nextPass().isPresent(), why);
+    assertEquals(isRead, copy.failedSource().isEmpty(), why);
   }
 
   /** Whichever three have acknowledged the later value, and whatever the other two hold. */
@@ -407,7 +454,7 @@ class ShardCopyTest {
 
     var _ = copy.readStatuses(statusWith(Provenance.NONE), _ -> new RepairReply.Unsupported());
 
-    assertEquals(OptionalInt.of(1), copy.silentSource());
+    assertEquals(1, copy.failedSource().orElseThrow().slot());
   }
 
   @Test
@@ -419,6 +466,6 @@ class ShardCopyTest {
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
-    assertEquals(OptionalInt.of(4), copy.silentSource());
+    assertEquals(4, copy.failedSource().orElseThrow().slot());
   }
 }

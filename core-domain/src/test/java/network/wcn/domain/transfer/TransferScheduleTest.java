@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import network.wcn.domain.keyspace.Keyspace;
@@ -20,7 +21,9 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.repair.DatabaseGc;
+import network.wcn.domain.repair.GcClock;
 import network.wcn.domain.repair.GcState;
+import network.wcn.domain.repair.RepairHistory;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replica.Loss;
@@ -52,6 +55,9 @@ class TransferScheduleTest {
   /** The latest loss that each database was asked to inherit, by slot. */
   private final Map<Integer, Long> inheritedLosses = new HashMap<>();
 
+  /** The time of each database's latest round of repair, by slot. */
+  private final Map<Integer, Long> rounds = new HashMap<>();
+
   private boolean hasHadData = true;
 
   private void lose(Loss.Cause cause, int... slots) {
@@ -68,13 +74,19 @@ class TransferScheduleTest {
           poll,
           misses.get(slot) == FailureKind.FAILED
               ? new RepairReply.Failed("away")
-              : statusWith(Optional.ofNullable(losses.get(slot))),
+              : statusWith(Optional.ofNullable(losses.get(slot)), rounds.getOrDefault(slot, 0L)),
           hasHadData);
     }
   }
 
   static RepairReply statusWith(Optional<Loss> loss) {
-    return new DatabaseGc(GcState.lastUsedAt(0), 1).status().withOrigin(loss, Provenance.NONE);
+    return statusWith(loss, 0);
+  }
+
+  static RepairReply.Status statusWith(Optional<Loss> loss, long roundSeconds) {
+    RepairHistory history = new RepairHistory(0, false, new TreeMap<>(), roundSeconds, 1, 0);
+    GcState state = new GcState(GcClock.at(roundSeconds), roundSeconds, 0, Optional.of(history));
+    return new DatabaseGc(state, 1).status().withOrigin(loss, Provenance.NONE);
   }
 
   private static ShardTransfer transfer(int shard, OptionalInt replaced, Integer... others) {
@@ -275,6 +287,36 @@ class TransferScheduleTest {
     assertEquals(Set.of(1, 2), Set.copyOf(parts));
     assertEquals(Set.of(), schedule.awaitedSlots());
     assertEquals(Set.of(OWN, 1, 2), schedule.lostSlots());
+  }
+
+  /**
+   * A replica is the day of its latest round, {@code -} if it is down, or {@code L} if it is lost.
+   */
+  @ParameterizedTest(name = "{2}")
+  @CsvSource({
+    "99991, true,  the replicas that ran last need no rebuild",
+    "997--, true,  a majority of them is enough",
+    "19999, false, one that they have left behind waits for a complete majority",
+    "1119-, false, even if only one of them says so",
+    "99---, false, two cannot know what the other three have done",
+    "99LLL, false, and a lost database does not know either",
+  })
+  void afterALongOutageTheOtherReplicasShowWhetherOursWasGivenUp(
+      String replicas, boolean isComplete, String why) {
+    Map<Integer, FailureKind> misses = new HashMap<>();
+    for (int i = 0; i < replicas.length(); i++) {
+      int slot = i == 0 ? OWN : i;
+      char state = replicas.charAt(i);
+      lose(state == 'L' ? Loss.Cause.LOST : Loss.Cause.AWAY, slot);
+      rounds.put(slot, 86_400L * (Character.isDigit(state) ? state - '0' : 9));
+      misses.put(i, state == '-' ? FailureKind.FAILED : FailureKind.LACKS_SHARDS);
+    }
+    TransferSchedule schedule = new TransferSchedule(lost(2), 10);
+
+    run(schedule, 600, misses);
+
+    assertEquals(isComplete, schedule.isComplete(), why);
+    assertEquals(Map.of(), inheritedLosses);
   }
 
   @Test

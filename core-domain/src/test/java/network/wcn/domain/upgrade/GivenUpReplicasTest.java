@@ -32,14 +32,14 @@ class GivenUpReplicasTest {
 
   @Test
   void aDatabaseWithoutARoundForOverSixDaysIsRebuilt() {
-    assertTrue(GivenUpReplicas.needsRebuild(state(NOW - 6 * DAY - 1, NOW, 0, 14), OLD, NOW));
-    assertFalse(GivenUpReplicas.needsRebuild(state(NOW - 6 * DAY, NOW, 0, 14), OLD, NOW));
+    assertTrue(GivenUpReplicas.mayBeGivenUp(state(NOW - 6 * DAY - 1, NOW, 0, 14), OLD, NOW));
+    assertFalse(GivenUpReplicas.mayBeGivenUp(state(NOW - 6 * DAY, NOW, 0, 14), OLD, NOW));
   }
 
   @Test
   void beforeItsFirstRoundOnlyItsDowntimeCounts() {
-    assertTrue(GivenUpReplicas.needsRebuild(state(0, NOW - 7 * DAY, 0, 0), OLD, NOW));
-    assertFalse(GivenUpReplicas.needsRebuild(state(0, NOW - DAY, 0, 0), OLD, NOW));
+    assertTrue(GivenUpReplicas.mayBeGivenUp(state(0, NOW - 7 * DAY, 0, 0), OLD, NOW));
+    assertFalse(GivenUpReplicas.mayBeGivenUp(state(0, NOW - DAY, 0, 0), OLD, NOW));
   }
 
   @Test
@@ -47,23 +47,19 @@ class GivenUpReplicasTest {
     RepairHistory joining = new RepairHistory(1, /* isMigrating= */ true, new TreeMap<>(), 0, 1, 0);
     GcState saved = new GcState(GcClock.at(NOW), NOW, NOW, Optional.of(joining));
 
-    assertFalse(GivenUpReplicas.needsRebuild(saved, OLD, NOW + DAY));
-    assertTrue(GivenUpReplicas.needsRebuild(saved, OLD, NOW + 7 * DAY));
+    assertFalse(GivenUpReplicas.mayBeGivenUp(saved, OLD, NOW + DAY));
+    assertTrue(GivenUpReplicas.mayBeGivenUp(saved, OLD, NOW + 7 * DAY));
   }
 
   @Test
   void aSingleMachineAndAMemberOfTheMajorityAreNotRebuilt() {
-    assertFalse(GivenUpReplicas.needsRebuild(state(1, 1), OLD, NOW));
-    assertFalse(GivenUpReplicas.needsRebuild(state(NOW - DAY, NOW, 0, 15), OLD, NOW));
+    assertFalse(GivenUpReplicas.mayBeGivenUp(state(1, 1), OLD, NOW));
+    assertFalse(GivenUpReplicas.mayBeGivenUp(state(NOW - DAY, NOW, 0, 15), OLD, NOW));
   }
 
   @Test
   void aDatabaseThatHasGivenUpAPeerCanBeGivenUpInTurn() {
-    GcState away = state(NOW - 7 * DAY, NOW - 7 * DAY, 0, 15);
-
-    assertTrue(GivenUpReplicas.needsRebuild(away, OLD, NOW));
-    assertTrue(GivenUpReplicas.hasGivenUpAPeer(away));
-    assertFalse(GivenUpReplicas.hasGivenUpAPeer(state(NOW - 7 * DAY, NOW - 7 * DAY, 0, 14)));
+    assertTrue(GivenUpReplicas.mayBeGivenUp(state(NOW - 7 * DAY, NOW - 7 * DAY, 0, 15), OLD, NOW));
   }
 
   @Test
@@ -81,12 +77,12 @@ class GivenUpReplicasTest {
 
   @Test
   void aDatabaseThatWasAwayForEveryFinalizationIsRebuilt() {
-    assertTrue(GivenUpReplicas.needsRebuild(state(1, 1, 0, 0), Optional.empty(), NOW));
+    assertTrue(GivenUpReplicas.mayBeGivenUp(state(1, 1, 0, 0), Optional.empty(), NOW));
   }
 
   @Test
   void nobodyIsRebuiltOnceThisReleaseIsFinalized() {
     assertFalse(
-        GivenUpReplicas.needsRebuild(state(1, 1, 0, 0), Optional.of(new Release(0, 9, 0)), NOW));
+        GivenUpReplicas.mayBeGivenUp(state(1, 1, 0, 0), Optional.of(new Release(0, 9, 0)), NOW));
   }
 }

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a rebuild if peers of an earlier release may have {@linkplain GivenUpReplicas given up}
- * this database. Thread-safe.
+ * Stops reads if peers of an earlier release may have {@linkplain GivenUpReplicas given up} this
+ * database. Thread-safe.
  */
 final class GivenUpCheck {
   private static final Logger log = LoggerFactory.getLogger(GivenUpCheck.class);
@@ -24,7 +24,7 @@ final class GivenUpCheck {
   private final SavedReplica replica;
   private final WallClock clock;
 
-  /** Whether the present absence has started a rebuild already. */
+  /** Whether the present absence has stopped reads already. */
   private final AtomicBoolean hasReacted = new AtomicBoolean();
 
   GivenUpCheck(GcService gc, FinalizedRelease finalized, SavedReplica replica, WallClock clock) {
@@ -51,10 +51,11 @@ final class GivenUpCheck {
   }
 
   private void check(GcState state, Optional<Release> known, long unixSeconds) {
-    boolean needsRebuild = GivenUpReplicas.needsRebuild(state, known, unixSeconds);
-    if (!hasReacted.getAndSet(needsRebuild) && needsRebuild) {
-      log.warn("Peers of an earlier release may have given up on this database, so it is rebuilt");
-      replica.distrustForNow(GivenUpReplicas.hasGivenUpAPeer(state));
+    boolean mayBeGivenUp = GivenUpReplicas.mayBeGivenUp(state, known, unixSeconds);
+    if (!hasReacted.getAndSet(mayBeGivenUp) && mayBeGivenUp) {
+      log.warn(
+          "This database has had no repair for six days, so it is rebuilt if the other replicas have had any");
+      replica.markAway();
     }
   }
 }

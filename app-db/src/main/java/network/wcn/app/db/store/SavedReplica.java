@@ -122,13 +122,11 @@ public final class SavedReplica {
   }
 
   /**
-   * Like {@link #distrust}, for a reason that the next start finds again. Works on a full disk.
-   *
-   * @param needsMajority whether merging with other incomplete replicas is not enough
+   * Marks all shards as missing after a long absence. Works on a full disk, because the next start
+   * finds the same reason.
    */
-  public void distrustForNow(boolean needsMajority) {
-    long now = clock.unixMicros();
-    manifest.apply(needsMajority ? new ReplicaEvent.Lost(now) : new ReplicaEvent.Distrusted(now));
+  public void markAway() {
+    manifest.apply(new ReplicaEvent.WasAway(clock.unixMicros()));
   }
 
   /**

@@ -26,7 +26,7 @@ public record KeyState(
     RecordVersion horizon,
     long stamp) {
   /** Versions are backdated, so that a plain write wins if it races with an atomic one. */
-  private static final long LAG_MILLIS = 300_000;
+  public static final long LAG_MILLIS = 300_000;
 
   /**
    * In compatible mode, a minority may hold a deleted value whose tombstone is gone. A write has to

@@ -36,8 +36,8 @@ final class OutageBugs {
               "lostFilesNeedNoAcceptance",
               1,
               "LossSurvey",
-              "case LOST -> false;",
-              "case LOST -> true;"),
+              "case LOST, AWAY -> false;",
+              "case LOST, AWAY -> true;"),
           bug(
               "anEmptyNetworkIsTakenForANewOne",
               1,
@@ -47,13 +47,13 @@ final class OutageBugs {
           bug(
               "aLostValueCountsAsDeleted",
               3,
-              "ShardCopy",
+              "RebuildSweep",
               "local.valueVersion().isAfter(lostUpTo) || isConfirmedSinceLoss",
               "true"),
           bug(
               "aValueFromBeforeALossNeverCountsAsDeleted",
               3,
-              "ShardCopy",
+              "RebuildSweep",
               " || isConfirmedSinceLoss",
               ""),
           bug(

@@ -527,8 +527,8 @@ public final class SeededBugs {
           bug(
                   "aRebuildRemovesEveryOldValue",
                   0,
-                  "ShardCopy",
-                  "!sentKeyHashes.contains(keyHash)",
+                  "RebuildSweep",
+                  "!sentKeyHashes.contains(ShardCopy.hash(key))",
                   "true")
               .in(PLACED_FOR_DAYS),
           bug(

@@ -352,13 +352,10 @@ final class SimulatedMigrations {
       Optional<ShardCopy.Pass> pass = copy.nextPass();
       if (pass.isPresent()) {
         runLater(/* maxMillis= */ 100, () -> read(pass.get()));
-      } else if (copy.silentSource().isPresent()) {
+      } else if (copy.failedSource().orElse(null)
+          instanceof ShardCopy.FailedSource(int slot, String reason)) {
         driver.copyFailed(
-            effect,
-            copy.silentSource().getAsInt(),
-            "no status",
-            TransferSchedule.FailureKind.FAILED,
-            node.clock.unixNanos());
+            effect, slot, reason, TransferSchedule.FailureKind.FAILED, node.clock.unixNanos());
       } else if (hasStoredAll && copy.problem().isEmpty()) {
         world.trace(() ->
             "operator %d has copied %s from %s%s"

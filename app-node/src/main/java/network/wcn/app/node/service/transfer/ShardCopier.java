@@ -6,9 +6,15 @@ import static network.wcn.domain.transfer.TransferSchedule.FailureKind.UNUSABLE;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import network.wcn.app.base.limit.TransferPace;
@@ -31,16 +37,16 @@ import network.wcn.domain.release.NetworkReleases;
 import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.repair.RepairRequest;
 import network.wcn.domain.replication.StorageRequest;
+import network.wcn.domain.replication.StorageResponse;
 import network.wcn.domain.transfer.MigrationEffect;
 import network.wcn.domain.transfer.ShardCopy;
 import network.wcn.domain.transfer.ShardCopy.Pass;
 import network.wcn.domain.transfer.TransferSchedule;
-import network.wcn.port.rpc.LinkException;
+import network.wcn.port.rpc.CallOutcome;
 import network.wcn.port.rpc.RpcLink;
 import network.wcn.port.time.Deadline;
 import network.wcn.port.time.Ticker;
 import network.wcn.port.time.WallClock;
-import network.wcn.wire.MalformedMessageException;
 import network.wcn.wire.storage.DataItem;
 import network.wcn.wire.storage.StorageCodec;
 import org.slf4j.Logger;
@@ -58,6 +64,9 @@ final class ShardCopier implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ShardCopier.class);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Few, because each answer may have 8 MiB. */
+  private static final int MAX_PENDING_READS = 8;
 
   private final ClusterLinks sources;
   private final RpcLink database;
@@ -188,9 +197,8 @@ final class ShardCopier implements AutoCloseable {
         return failureOf(pass, e.miss());
       }
     }
-    if (copy.silentSource().isPresent()) {
-      return Optional.of(
-          new Failure(copy.silentSource().getAsInt(), new Miss("it sends no status", FAILED)));
+    if (copy.failedSource().orElse(null) instanceof ShardCopy.FailedSource(int slot, String why)) {
+      return Optional.of(new Failure(slot, new Miss(why, FAILED)));
     }
     if (!isStored) {
       throw DatabaseWriter.refused(Refusal.diskFull());
@@ -215,23 +223,39 @@ final class ShardCopier implements AutoCloseable {
   private void readRecords(ShardCopy copy, Pass.Ask ask, long keyspaceVersion) {
     try {
       RpcLink node = anyNodeOf(ask.slot());
-      for (RecordKey key : ask.keys()) {
-        StorageRequest request =
-            new StorageRequest(
-                new Operation.Get(key), OptionalLong.of(keyspaceVersion), Optional.empty());
-        RpcMethod method = StorageCodec.method(request.operation());
-        Bytes response =
-            node.callAndWait(
-                method, StorageCodec.encodeRequest(request), Deadline.after(ticker, READ_TIMEOUT));
-        if (!copy.onAnswer(key, StorageCodec.decodeResponse(method, response))) {
+      Queue<Read> pending = new ArrayDeque<>();
+      Iterator<RecordKey> keys = ask.keys().iterator();
+      while (keys.hasNext() || !pending.isEmpty()) {
+        if (keys.hasNext() && pending.size() < MAX_PENDING_READS) {
+          pending.add(beginRead(node, keys.next(), keyspaceVersion));
+          continue;
+        }
+        Read read = pending.remove();
+        if (!copy.onAnswer(read.key, read.response.get())) {
           return;
         }
       }
-    } catch (MissedException | LinkException | MalformedMessageException e) {
+    } catch (MissedException | ExecutionException e) {
       log.atDebug().addKeyValue("slot", ask.slot()).setCause(e).log("Could not read a record");
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  private record Read(RecordKey key, Future<StorageResponse> response) {}
+
+  private Read beginRead(RpcLink node, RecordKey key, long keyspaceVersion) {
+    StorageRequest request =
+        new StorageRequest(
+            new Operation.Get(key), OptionalLong.of(keyspaceVersion), Optional.empty());
+    RpcMethod method = StorageCodec.method(request.operation());
+    CompletableFuture<Bytes> response = new CompletableFuture<>();
+    node.call(
+        method,
+        StorageCodec.encodeRequest(request),
+        Deadline.after(ticker, READ_TIMEOUT),
+        CallOutcome.completing(response));
+    return new Read(key, response.thenApply(bytes -> StorageCodec.decodeResponse(method, bytes)));
   }
 
   private RpcLink linkOf(Pass pass) throws MissedException {

@@ -30,6 +30,8 @@ import network.wcn.domain.replication.StorageResponse;
 import network.wcn.harness.Extended;
 import network.wcn.port.storage.Merge;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Operator 1 returns after eight days, in which release 0.8.0 has purged a tombstone without it.
@@ -55,12 +57,15 @@ class GivenUpReplicaIT extends InProcessNetwork {
     return ask(databaseKey(slot), databasePort(slot), Api.DATABASE, new Operation.Get(DELETED));
   }
 
-  @Test
-  void itServesNothingUntilItIsRebuiltWithoutTheDeletedValue() throws InterruptedException {
+  @ParameterizedTest(name = "the whole network was off for {0} days")
+  @ValueSource(ints = {0, 7})
+  void itServesNothingUntilItIsRebuiltWithoutTheDeletedValue(int daysOff)
+      throws InterruptedException {
     finalizeRelease(OLD);
     placeOnThree();
     long now = clock.unixSeconds();
-    long left = now - 8 * DAY_SECONDS;
+    long stopped = now - daysOff * DAY_SECONDS;
+    long left = stopped - 8 * DAY_SECONDS;
     StoredRecord stale =
         StoredRecord.value(
             Bytes.utf8("stale"),
@@ -71,9 +76,9 @@ class GivenUpReplicaIT extends InProcessNetwork {
         store -> {
           var _ = store.apply(List.of(new Merge(DELETED, stale)));
         });
-    prepare(0, now, Map.of(1, 16, 2, 0));
+    prepare(0, stopped, Map.of(1, 16, 2, 0));
     prepare(1, left, Map.of(0, 0, 2, 0));
-    prepare(2, now, Map.of(0, 0, 1, 16));
+    prepare(2, stopped, Map.of(0, 0, 1, 16));
 
     IntStream.range(0, 3).forEach(this::startDatabase);
     assertThat(readInDatabase(1)).isEqualTo(StorageResponse.of(Refusal.refilling()));
