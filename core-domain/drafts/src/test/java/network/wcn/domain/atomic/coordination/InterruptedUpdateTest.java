@@ -38,13 +38,20 @@ class InterruptedUpdateTest {
   @ParameterizedTest
   @ValueSource(longs = {60, 3 * HOUR, 30 * DAY})
   void anUpdateThatOnlyAnAbsentReplicaHasCommittedIsCompletedByTheNextOne(long awaySeconds) {
-    replicas.isLost =
-        ask ->
-            (ask.replica() == 1 && ask.request() instanceof ReplicaRequest.Accept)
-                || ask.request() instanceof ReplicaRequest.Commit;
-    assertThat(hash.store(hash.draft(Wanted.NOTHING, map -> setBoth(map, "new")))).isFalse();
-    replicas.stop(2);
+    interruptAfterOneCommit();
     pass(awaySeconds);
+
+    hash.update(map -> set(map, "a", valueOf(map, "a") + "+"));
+    repair();
+
+    assertThat(both()).containsExactly("new+", "new");
+  }
+
+  @Test
+  void aHorizonFromAClockThatWasAheadEndsNoLogEarly() {
+    interruptAfterOneCommit();
+    pass(3 * HOUR);
+    replicas.gcHorizonSeconds = replicas.now + 2 * DAY;
 
     hash.update(map -> set(map, "a", valueOf(map, "a") + "+"));
     repair();
@@ -102,6 +109,16 @@ class InterruptedUpdateTest {
     hash.update(map -> set(map, "c", ""));
 
     assertThat(both()).containsExactly("new", "new");
+  }
+
+  /** Only replica 2 commits an update, and then stops. */
+  private void interruptAfterOneCommit() {
+    replicas.isLost =
+        ask ->
+            (ask.replica() == 1 && ask.request() instanceof ReplicaRequest.Accept)
+                || ask.request() instanceof ReplicaRequest.Commit;
+    assertThat(hash.store(hash.draft(Wanted.NOTHING, map -> setBoth(map, "new")))).isFalse();
+    replicas.stop(2);
   }
 
   /** Lets time pass, and then runs GC. */
