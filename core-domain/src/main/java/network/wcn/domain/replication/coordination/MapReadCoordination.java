@@ -42,6 +42,8 @@ public final class MapReadCoordination extends ParentCoordination {
    */
   private static final int ATTEMPTS_PER_COUNTED_SEGMENT = 2;
 
+  private static final int NARROWING_FACTOR = 8;
+
   private static final int NONE = Integer.MIN_VALUE;
 
   private final Operation.MapRead read;
@@ -50,6 +52,9 @@ public final class MapReadCoordination extends ParentCoordination {
   private final MergedFields result;
   private Optional<Bytes> cursor;
   private int attempts;
+
+  /** The most fields that a {@link PageMerge} asks for. */
+  private int maxMergedFields;
 
   // The current comparison.
   private final Map<Integer, ReplicaRequest.ReadPage> requests = new HashMap<>(8);
@@ -68,6 +73,8 @@ public final class MapReadCoordination extends ParentCoordination {
     this.result = new MergedFields(read);
     this.cursor = read instanceof Operation.HScan scan ? scan.cursor() : Optional.empty();
     this.failures = new Failures(replicas.size());
+    this.maxMergedFields =
+        context.isNative() ? Integer.MAX_VALUE : PageLimits.MAX_ENTRIES_OF_REFERENCE;
   }
 
   /** Returns the count that an atomic step at the given time makes for its {@link #summary}. */
@@ -200,10 +207,7 @@ public final class MapReadCoordination extends ParentCoordination {
   private void merge() {
     round = NONE;
     stragglerTimerId = NONE;
-    int count =
-        context.isNative()
-            ? result.fieldsToAskFor()
-            : Math.min(result.fieldsToAskFor(), PageLimits.MAX_ENTRIES_OF_REFERENCE);
+    int count = Math.min(result.fieldsToAskFor(), maxMergedFields);
     PageMerge page =
         new PageMerge(
             new Operation.HScan(read.mapKey(), count, cursor),
@@ -217,6 +221,10 @@ public final class MapReadCoordination extends ParentCoordination {
             merged.entries().forEach(result::add);
             result.addSummary(new MapSummary(/* liveSum= */ 0, page.deadSum(summaryMillis())));
             continueAfter(page.until());
+          } else if (!context.isNative() && count > 1 && !context.isOverloaded()) {
+            // The reference fails a page that exceeds a frame, and does not say why.
+            maxMergedFields = Math.ceilDiv(count, NARROWING_FACTOR);
+            merge();
           } else {
             // A short page is still a valid answer.
             calls.answer(result.hasEntries() ? result.toResponse(/* hasNext= */ true) : response);

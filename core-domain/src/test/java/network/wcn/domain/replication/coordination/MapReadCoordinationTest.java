@@ -19,6 +19,7 @@ import network.wcn.domain.operation.MapPage;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.MapKey;
+import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaMetadata;
 import network.wcn.domain.replication.RequestTrailer;
@@ -66,6 +67,21 @@ class MapReadCoordinationTest {
                     && detail == Detail.FULL)
             .count();
     assertEquals(1, full);
+  }
+
+  @Test
+  void aMapThatExceedsAFrameIsCountedAndReadBesideThreeReplicasOfTheReference() {
+    VotingReplicas replicas = new VotingReplicas();
+    replicas.useCompatibleMode(0, 1, 2);
+    StoredRecord large =
+        StoredRecord.value(Bytes.wrap(new byte[1 << 20]), Expiration.NEVER, new RecordVersion(1));
+    for (int i = 0; i < 9; i++) {
+      replicas.store(field("f" + i), large, 0, 1, 2, 3, 4);
+    }
+
+    assertEquals(new Answer.Cardinality(9), replicas.answerOf(HCARD));
+    assertEquals(
+        List.of("f0", "f1", "f2"), fields(replicas.answerOf(scan(1_000, Optional.empty()))));
   }
 
   @Test
