@@ -8,7 +8,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.PayloadKind;
 import network.wcn.domain.record.RecordHeader;
 import network.wcn.domain.record.RecordVersion;
@@ -42,6 +41,9 @@ public final class MajorityTally {
   /** By the hash of a key, how many of the unread replicas have answered a read of it. */
   private final Map<Long, Integer> answerCounts = new HashMap<>();
 
+  /** By the hash of a key and then of the content, the version of each value in those answers. */
+  private final Map<Long, Map<Long, RecordVersion>> answeredVersions = new HashMap<>();
+
   /** By the hash of a key and a version, the content that was first sent with that version. */
   private final Map<Long, Long> contents = new HashMap<>();
 
@@ -68,12 +70,7 @@ public final class MajorityTally {
     if (record.header().version().unixSeconds() >= nowUnixSeconds) {
       written.add(keyHash);
     }
-    Expiration expiration = record.header().expiration();
-    long content =
-        Hashing.xxh3_64()
-            .hashLongLongToLong(
-                Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray()),
-                expiration.unixSeconds());
+    long content = contentOf(record);
     long ofVersion =
         Hashing.xxh3_64().hashLongLongToLong(keyHash, record.header().version().micros());
     if (contents.computeIfAbsent(ofVersion, unused -> content) != content) {
@@ -86,10 +83,27 @@ public final class MajorityTally {
         >= majority;
   }
 
+  private static long contentOf(StoredRecord record) {
+    return Hashing.xxh3_64()
+        .hashLongLongToLong(
+            Hashing.xxh3_64().hashBytesToLong(record.payload().unsafeArray()),
+            record.header().expiration().unixSeconds());
+  }
+
   /** Counts the answer of an unread replica to a read. Each may answer once for a key. */
   public void addAnswer(long keyHash, Optional<StoredRecord> answer) {
     int pass = passCount + answerCounts.merge(keyHash, 1, Integer::sum) - 1;
-    answer.ifPresent(record -> add(pass, keyHash, record));
+    answer.ifPresent(record -> {
+      add(pass, keyHash, record);
+      answeredVersions
+          .computeIfAbsent(keyHash, unused -> new HashMap<>(2))
+          .merge(contentOf(record), record.header().version(), RecordVersion::max);
+    });
+  }
+
+  /** Returns whether our own replica is the only one whose vote is unknown. */
+  public boolean hasAllOtherVotes(long keyHash) {
+    return unknownCount(keyHash) <= 1;
   }
 
   private int unknownCount(long keyHash) {
@@ -119,16 +133,27 @@ public final class MajorityTally {
 
   /**
    * Returns whether a value without a majority may get our vote. It may not if an unread replica
-   * may have acknowledged a later delete, or another value to which a TTL change has given the same
-   * version.
+   * may have acknowledged a later delete, a later value that another has answered with, or another
+   * value to which a TTL change has given the same version.
    */
-  public boolean isUncontradicted(long keyHash, RecordHeader value) {
+  public boolean isUncontradicted(long keyHash, StoredRecord value) {
+    RecordVersion version = value.header().version();
     boolean mayBeOverwritten =
         unranked.contains(keyHash) && mostVotes(keyHash) + unknownCount(keyHash) >= majority;
     boolean mayBeDeleted =
         holderCount(keyHash) < majority
-            && possibleDeletes.getOrDefault(keyHash, RecordVersion.NONE).isAfter(value.version());
-    return !mayBeOverwritten && !mayBeDeleted;
+            && possibleDeletes.getOrDefault(keyHash, RecordVersion.NONE).isAfter(version);
+    boolean mayBeStale =
+        answeredVersions.getOrDefault(keyHash, Map.of()).entrySet().stream()
+            .filter(
+                answer -> answer.getKey() != contentOf(value) && answer.getValue().isAfter(version))
+            .anyMatch(
+                answer -> votesFor(keyHash, answer.getKey()) + unknownCount(keyHash) >= majority);
+    return !mayBeOverwritten && !mayBeDeleted && !mayBeStale;
+  }
+
+  private int votesFor(long keyHash, long content) {
+    return Integer.bitCount(holders.getOrDefault(keyHash, Map.of()).getOrDefault(content, 0));
   }
 
   /**

@@ -36,8 +36,8 @@ import network.wcn.domain.transfer.TransferSchedule.Attempt;
  * If a rebuild finds no majority for a key, it asks the replicas that send no shards, as those of
  * the reference do not. Records of verified namespaces are signed, and are always stored.
  *
- * <p>A partial copy has a single source, and so asks the other replicas for every value. It leaves
- * out only those that a majority lacks.
+ * <p>A partial copy has a single source, and so asks the other replicas for every value. It keeps
+ * those that have a majority, or may have one with a replica that does not answer.
  *
  * <p>A rebuild from a complete majority ends with a {@link RebuildSweep}. For the sake of later
  * ones, a copy passes the sources' latest accepted loss on to the local database.
@@ -278,10 +278,11 @@ public final class ShardCopy {
    * unless a source contradicts it.
    */
   private boolean takesHighest(MajorityTally votes, long keyHash, StoredRecord record) {
-    boolean isUndecided = !sweeps && votes.isUndecided(keyHash);
+    // If only our lost vote would decide, the owner accepts that loss, as in any other rebuild.
+    boolean isUndecided =
+        !sweeps && votes.isUndecided(keyHash) && !(isPartial() && votes.hasAllOtherVotes(keyHash));
     return record.isLive(nowUnixSeconds)
-        ? (isUndecided || votes.isDisputed(keyHash))
-            && votes.isUncontradicted(keyHash, record.header())
+        ? (isUndecided || votes.isDisputed(keyHash)) && votes.isUncontradicted(keyHash, record)
         : isUndecided && record.header().kind() == PayloadKind.TOMBSTONE;
   }
 

@@ -57,18 +57,14 @@ class ShardCopyTest {
   private boolean isPartial;
   private Optional<String> problem = Optional.empty();
 
-  /** What a replica that sends no shards answers to a read; {@code ?} if it is down. */
-  private char unreadAnswer = '?';
+  /** What the replicas that send no shards answer to a read; {@code ?} if one is down. */
+  private String unreadAnswers = "?";
 
-  private StorageResponse unreadResponse() {
-    return unreadAnswer == '?'
+  private static StorageResponse responseOf(char letter) {
+    return letter == '?'
         ? StorageResponse.of(Refusal.network("down"))
         : StorageResponse.of(
-            new Answer.Found(
-                record(unreadAnswer)
-                    .map(held ->
-                        new LiveRecord(
-                            held.payload(), held.header().expiration(), new RecordVersion(NOW)))));
+            new Answer.Found(record(letter).flatMap(held -> LiveRecord.of(held, NOW))));
   }
 
   private static Optional<StoredRecord> record(char letter) {
@@ -115,9 +111,9 @@ class ShardCopyTest {
     for (var next = copy.nextPass(); next.isPresent(); next = copy.nextPass()) {
       ShardCopy.Pass pass = next.get();
       if (pass instanceof ShardCopy.Pass.Ask ask) {
+        char answer = unreadAnswers.charAt(ask.slot() - replicas.length());
         ask.keys()
-            .forEach(
-                key -> assertEquals(unreadAnswer != '?', copy.onAnswer(key, unreadResponse())));
+            .forEach(key -> assertEquals(answer != '?', copy.onAnswer(key, responseOf(answer))));
         continue;
       }
       if (replicas.charAt(pass.source().orElse(0)) == '?') {
@@ -209,9 +205,9 @@ class ShardCopyTest {
     "-oxo, ?, -, true,  and a replica that is down decides nothing",
   })
   void aRebuildAsksAReplicaThatSendsNoShardsForItsVote(
-      String replicas, char answer, char expected, boolean isUndecided, String why) {
+      String replicas, String answer, char expected, boolean isUndecided, String why) {
     isNative = false;
-    unreadAnswer = answer;
+    unreadAnswers = answer;
 
     assertEquals(record(expected), afterCopy(Purpose.REFILL, replicas), why);
     assertEquals(isUndecided, problem.isPresent(), why);
@@ -219,16 +215,19 @@ class ShardCopyTest {
 
   @ParameterizedTest(name = "{3}")
   @CsvSource({
-    "-o, -, -, a value that the three other replicas lack gets no second vote",
-    "-o, o, o, one that they have is copied",
-    "-o, ?, o, and so is one that they may have",
-    "-x, ?, x, a tombstone needs no vote",
+    "-o, ---, -, a value that the three other replicas lack gets no second vote",
+    "-o, oo-, o, one that a majority has is copied",
+    "-o, o-?, o, and so is one that a replica which is down may complete",
+    "-o, o--, -, but not one that only the lost disk could complete",
+    "-o, OOo, -, nor one that a majority may have overwritten",
+    "-O, Ooo, O, unlike the later value",
+    "-x, ???, x, a tombstone needs no vote",
   })
   void inCompatibleModeAPartialCopyAsksTheOtherReplicas(
-      String replicas, char answer, char expected, String why) {
+      String replicas, String answer, char expected, String why) {
     isNative = false;
     isPartial = true;
-    unreadAnswer = answer;
+    unreadAnswers = answer;
 
     assertEquals(record(expected), storedAfterCopy(Purpose.REFILL, replicas), why);
     assertEquals(Optional.empty(), problem);
