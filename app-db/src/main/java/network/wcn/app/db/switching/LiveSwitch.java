@@ -33,6 +33,11 @@ import org.slf4j.LoggerFactory;
 public final class LiveSwitch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(LiveSwitch.class);
 
+  private static final String ALREADY_TAKEN_OVER =
+      "the new database has taken over, and the old one is out of date. To go back, switch again into an empty one";
+  private static final SwitchState TAKEN_OVER =
+      new SwitchState(Direction.FROM_REFERENCE, Phase.COMPLETE);
+
   private final Path directory;
   private final LocalDatabase local;
   private final Function<DatabaseAddress, RemoteDatabase> dialer;
@@ -43,6 +48,12 @@ public final class LiveSwitch implements AutoCloseable {
 
   /** Replaced at every change, so a running copy detects its cancellation by comparing sessions. */
   private volatile @Nullable Session session;
+
+  /**
+   * Whether requests are about an import that has finished, also before a restart. An attempt to
+   * switch back ends that even if it fails, so that its copy is never reported as complete.
+   */
+  private volatile boolean hasTakenOver;
 
   private volatile DatabaseCopy.@Nullable Status progress;
   private volatile CompletableFuture<Void> copyEnded = CompletableFuture.completedFuture(null);
@@ -123,17 +134,20 @@ public final class LiveSwitch implements AutoCloseable {
 
   /** Resumes the switch that is saved in the directory, if there is one. */
   public synchronized void resume() {
-    boolean isImported =
-        local.checkpoint().filter(saved -> saved.progress().isComplete()).isPresent();
     Optional<SwitchFile> saved = SwitchFile.readFrom(directory);
-    if (saved.isPresent() && saved.get().isImport() && isImported) {
-      local.removeSwitchFile();
+    hasTakenOver = isImported() && saved.map(SwitchFile::isImport).orElse(true);
+    if (hasTakenOver) {
+      saved.ifPresent(_ -> local.removeSwitchFile());
     } else if (saved.isPresent()) {
       Session resumed = startSession(saved.get(), dialer.apply(saved.get().reference()));
       if (resumed.phase() == Phase.COPYING) {
         startCopy(resumed);
       }
     }
+  }
+
+  private boolean isImported() {
+    return local.checkpoint().filter(saved -> saved.progress().isComplete()).isPresent();
   }
 
   /** Returns where requests go; nothing if the database takes part in no switch. */
@@ -149,7 +163,11 @@ public final class LiveSwitch implements AutoCloseable {
 
   /** Returns whether another database takes part in serving the operator's records. */
   public boolean isUnderWay() {
-    return route().filter(route -> !route.state().hasOursTakenOver()).isPresent();
+    return stateUnderWay().isPresent();
+  }
+
+  private Optional<SwitchState> stateUnderWay() {
+    return route().map(Route::state).filter(state -> !state.hasOursTakenOver());
   }
 
   /** Carries out a request and returns the resulting status. May wait for the other database. */
@@ -169,7 +187,8 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private synchronized SwitchStatus status() {
-    return new SwitchStatus(route().map(Route::state).orElse(null), progress, failure);
+    return new SwitchStatus(
+        hasTakenOver ? TAKEN_OVER : stateUnderWay().orElse(null), progress, failure);
   }
 
   private static CopyException wrongStep(String why) {
@@ -186,16 +205,18 @@ public final class LiveSwitch implements AutoCloseable {
   }
 
   private void prepare(Direction direction, String address) {
+    hasTakenOver &= direction == Direction.FROM_REFERENCE;
     requireAllowed(isNative.getAsBoolean());
     Session before = session;
     SwitchState prepared = new SwitchState(direction, Phase.PREPARED);
-    Optional<SwitchState> underWay =
-        route().map(Route::state).filter(state -> !state.hasOursTakenOver());
+    Optional<SwitchState> underWay = stateUnderWay();
     if (underWay.isPresent() && !underWay.get().equals(prepared)) {
       throw wrongStep("another switch is under way; see \"wcn db switch status\"");
     }
     if (direction == Direction.TO_REFERENCE) {
       local.requireComplete();
+    } else if (isImported()) {
+      throw wrongStep(ALREADY_TAKEN_OVER);
     } else if (underWay.isEmpty() && (local.checkpoint().isPresent() || local.hasClientRecords())) {
       throw DatabaseCopy.wrongTarget(local, "is not empty");
     }
@@ -234,7 +255,10 @@ public final class LiveSwitch implements AutoCloseable {
 
   private void copy(long bytesPerSecond) {
     Session prepared = session;
-    if (prepared == null) {
+    if (hasTakenOver) {
+      return;
+    }
+    if (prepared == null || prepared.file().state().hasOursTakenOver()) {
       throw wrongStep("name the other database first, with \"wcn db switch from\" or \"to\"");
     }
     if (prepared.phase() != Phase.PREPARED) {
@@ -262,11 +286,11 @@ public final class LiveSwitch implements AutoCloseable {
 
   private synchronized void cancel() {
     Session current = session;
-    if (current == null || current.phase() == Phase.COMPLETE) {
-      throw wrongStep(
-          current == null
-              ? "no switch is under way"
-              : "the new database has taken over. To go back, switch again into an empty one");
+    if (hasTakenOver || (current != null && current.phase() == Phase.COMPLETE)) {
+      throw wrongStep(ALREADY_TAKEN_OVER);
+    }
+    if (current == null) {
+      throw wrongStep("no switch is under way");
     }
     if (current.file().isImport()) {
       saveAndEnter(current.file().withPhase(Phase.PREPARED), current.reference());
@@ -361,6 +385,7 @@ public final class LiveSwitch implements AutoCloseable {
     if (complete.isImport()) {
       // The checkpoint is the commit point. After a crash, the next start does the rest.
       copy.markComplete();
+      hasTakenOver = true;
       startSession(complete, copying.reference());
       copying.reference().close();
       local.removeSwitchFile();

@@ -84,6 +84,12 @@ public final class LocalDatabase implements CopyTarget {
   /** Refuses a directory that may lack records, because its copy would lack them, too. */
   public void requireComplete() {
     var _ = Checkpoint.completeIn(directory);
+    if (LiveSwitch.leavesIncomplete(directory)) {
+      throw new CopyException(
+          CopyException.Kind.INCOMPLETE_SOURCE,
+          name()
+              + " only passes requests on to a database of the reference, which has the records");
+    }
     if (store.missing().count() > 0) {
       throw new CopyException(
           CopyException.Kind.INCOMPLETE_SOURCE,

@@ -255,6 +255,39 @@ class LiveSwitchIT {
   }
 
   @Test
+  void aDatabaseThatWasReplacedIsNoSourceEvenIfItsServerWasKilled() {
+    store.missing().release();
+    ask(Action.TO).orThrow();
+    copy().orThrow();
+
+    assertThrows(CopyException.class, new LocalDatabase(store, directory)::requireComplete);
+  }
+
+  @Test
+  void aFinishedSwitchIsStillCompleteAfterARestart() {
+    fill(reference, 100);
+    ask(Action.FROM).orThrow();
+    copy().orThrow();
+
+    live.close();
+    live = started();
+
+    assertTrue(copy().orThrow().has(Phase.COMPLETE));
+    assertFailed(CopyException.Kind.WRONG_STEP, ask(Action.FROM));
+  }
+
+  @Test
+  void aSwitchBackThatWasRefusedIsNotReportedAsComplete() {
+    fill(reference, 100);
+    ask(Action.FROM).orThrow();
+    copy().orThrow();
+
+    assertFailed(CopyException.Kind.WRONG_TARGET, ask(Action.TO));
+
+    assertFailed(CopyException.Kind.WRONG_STEP, ask(Action.COPY));
+  }
+
+  @Test
   void aDatabaseWithRecordsIsNotReplaced() {
     store.apply(List.of(new Merge(key(0), value("precious", 1))));
 
