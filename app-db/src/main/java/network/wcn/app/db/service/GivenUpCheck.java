@@ -54,7 +54,7 @@ final class GivenUpCheck {
     boolean mayBeGivenUp = GivenUpReplicas.mayBeGivenUp(state, known, unixSeconds);
     if (!hasReacted.getAndSet(mayBeGivenUp) && mayBeGivenUp) {
       log.warn(
-          "This database has had no repair for six days, so it is rebuilt if the other replicas have had any");
+          "This database has had no repair for six days, so it is rebuilt unless the other replicas were off too");
       replica.markAway();
     }
   }

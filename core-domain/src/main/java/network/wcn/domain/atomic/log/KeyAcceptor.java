@@ -108,7 +108,10 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
                     MAX_DEAD_FIELDS)
                 .read(records, RequestLimits.MAX_RECORD_BYTES - encoded.map(Bytes::size).orElse(0)),
             RecordLogs.horizonOf(prepare.selection(), prepare.detail(), records),
-            KeyLog.lapsedBefore(state, gcHorizonSeconds, prepare.viewUnixMillis() / 1_000),
+            KeyLog.lapsedBefore(
+                state,
+                gcHorizonSeconds,
+                Math.min(prepare.viewUnixMillis(), clockUnixMillis) / 1_000),
             clockUnixMillis);
     return new Result(
         Map.of(KeyLog.promiseKey(key), recordOf(KeyLog.EMPTY, Bytes.empty())),

@@ -156,7 +156,8 @@ public record KeyLog(
    *
    * @param state the replica's record of the log, whose ballot remains once the log has expired
    * @param gcHorizonSeconds 0 while that is unknown, as after a migration. Age then has to do
-   * @param now the coordinator's time, because the replica's clock and horizon may be far ahead
+   * @param now at most the coordinator's time, because the replica's clock and horizon may be far
+   *     ahead
    */
   static RecordVersion lapsedBefore(Optional<StoredRecord> state, long gcHorizonSeconds, long now) {
     long seconds =

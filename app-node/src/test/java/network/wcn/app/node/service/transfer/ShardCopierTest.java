@@ -430,7 +430,7 @@ class ShardCopierTest {
     ShardCopy copy =
         new ShardCopy(
             new TransferSchedule.Attempt(1, refill, List.of(1), true, List.of()),
-            /* isNative= */ false,
+            /* isNative= */ true,
             TestNetwork.NOW_SECONDS + 2 * 86_400);
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
     QueuedFrames database = sending(STORED);
