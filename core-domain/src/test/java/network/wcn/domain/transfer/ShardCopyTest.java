@@ -241,7 +241,7 @@ class ShardCopyTest {
     "9, 7, false, true,  and GC has waited for one of this release",
   })
   void nothingIsCopiedFromAReplicaThatMayBeStale(
-      int minor, int roundDaysAgo, boolean wasAway, boolean isRead, String why) {
+      int minor, long roundDaysAgo, boolean wasAway, boolean isRead, String why) {
     RepairReply source =
         TransferScheduleTest.statusWith(
                 Optional.of(new Loss(Loss.Cause.AWAY, 1)).filter(_ -> wasAway),
