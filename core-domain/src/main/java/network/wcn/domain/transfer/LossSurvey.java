@@ -65,6 +65,7 @@ public final class LossSurvey {
     long answeredPollId;
 
     boolean isComplete;
+    boolean isAway;
     boolean hasUnacceptedLoss;
 
     /** The latest loss that it has reported, even if it is complete by now. */
@@ -133,6 +134,7 @@ public final class LossSurvey {
     replica.failures = 0;
     replica.answeredPollId = poll.id();
     replica.isComplete = loss.isEmpty();
+    replica.isAway = loss.filter(known -> known.cause() == Loss.Cause.AWAY).isPresent();
     replica.hasUnacceptedLoss =
         loss.filter(known -> !isAccepted(known.cause(), mayHaveHadData)).isPresent();
     replica.latestLoss = loss.or(() -> replica.latestLoss);
@@ -142,8 +144,8 @@ public final class LossSurvey {
               .map(Loss::sinceUnixMicros)
               .orElse(0L);
       replica.acceptedLossMicros = Math.max(sinceMicros, status.provenance().acceptedLossMicros());
-      boolean hasItsRecords = loss.filter(known -> known.cause() != Loss.Cause.AWAY).isEmpty();
-      replica.roundSeconds = hasItsRecords ? status.history().roundSeconds() : 0;
+      replica.roundSeconds =
+          replica.isComplete || replica.isAway ? status.history().roundSeconds() : 0;
     }
     if (poll.request() instanceof RepairRequest.InheritLoss(long sinceUnixMicros)) {
       inheritedLossMicros = sinceUnixMicros;
@@ -176,7 +178,7 @@ public final class LossSurvey {
             .map(slot -> respondent(slot).roundSeconds)
             .filter(round -> round != 0)
             .toList();
-    return !own.isComplete
+    return own.isAway
         && own.roundSeconds != 0
         && 1 + rounds.size() >= transfer.majority()
         && rounds.stream()

@@ -51,11 +51,10 @@ public final class ShardCopy {
   private final Queue<Pass> remaining = new ArrayDeque<>();
   private final Attempt attempt;
   private final Optional<MajorityTally> tally;
-  private final boolean isNative;
   private final boolean sweeps;
   private final long nowUnixSeconds;
-  private SourceStatuses statuses = SourceStatuses.NONE;
-  private RebuildSweep sweep;
+  private final SourceStatuses statuses;
+  private final RebuildSweep sweep;
 
   /** The keys for which the sources of a rebuild have shown no majority. */
   private final Set<RecordKey> undecidedKeys = new LinkedHashSet<>();
@@ -109,10 +108,14 @@ public final class ShardCopy {
   /** A source at which the copy fails, once it has no more passes. */
   public record FailedSource(int slot, String reason) {}
 
-  /** Plans a copy. */
-  public ShardCopy(Attempt attempt, boolean isNative, long nowUnixSeconds) {
+  /** Plans a copy, given the statuses of our own database and of the replicas that it relies on. */
+  public ShardCopy(
+      Attempt attempt,
+      RepairReply own,
+      IntFunction<RepairReply> statusOfSlot,
+      boolean isNative,
+      long nowUnixSeconds) {
     this.attempt = attempt;
-    this.isNative = isNative;
     this.nowUnixSeconds = nowUnixSeconds;
     ShardTransfer transfer = attempt.transfer();
     boolean votes =
@@ -125,33 +128,30 @@ public final class ShardCopy {
         votes
             ? Optional.of(new MajorityTally(transfer.majority(), passes.size(), nowUnixSeconds))
             : Optional.empty();
-    this.sweeps = transfer.purpose() == Purpose.REFILL && !attempt.isPartial();
+    this.sweeps = isRebuild() && !isPartial();
     if (sweeps) {
       passes.add(new Pass.Sweep());
     }
-    this.sweep = new RebuildSweep(statuses, /* roundSeconds= */ 0, isNative, nowUnixSeconds);
-    remaining.addAll(passes);
-  }
-
-  /**
-   * Takes the statuses of our own database and of the replicas on which the copy relies. Call this
-   * before the first pass.
-   *
-   * @return what our database has to confirm before that pass
-   */
-  public Optional<RepairRequest> readStatuses(
-      RepairReply own, IntFunction<RepairReply> statusOfSlot) {
-    statuses = SourceStatuses.read(attempt, statusOfSlot, isNative, nowUnixSeconds);
+    this.statuses = SourceStatuses.read(attempt, statusOfSlot, isNative, nowUnixSeconds);
     long roundSeconds =
         own instanceof RepairReply.Status status
             ? status.provenance().roundOfRecords(status.history().roundSeconds())
             : 0;
-    sweep = new RebuildSweep(statuses, roundSeconds, isNative, nowUnixSeconds);
+    this.sweep = new RebuildSweep(statuses, roundSeconds, isNative, nowUnixSeconds);
     // Only its status shows whether an incomplete database is stale.
     if (statuses.stale().isPresent() || (isPartial() && statuses.silent().isPresent())) {
       stage = Stage.DONE;
-      remaining.clear();
+    } else {
+      remaining.addAll(passes);
     }
+  }
+
+  private boolean isRebuild() {
+    return attempt.transfer().purpose() == Purpose.REFILL;
+  }
+
+  /** Returns what our database has to confirm before the first pass. */
+  public Optional<RepairRequest> lossToInherit() {
     RecordVersion lostUpTo = statuses.lostUpTo();
     return lostUpTo.isNone()
         ? Optional.empty()
@@ -327,10 +327,7 @@ public final class ShardCopy {
   }
 
   private long undecidedCount() {
-    return tally
-        .filter(unused -> sweeps || isPartial())
-        .map(MajorityTally::undecidedCount)
-        .orElse(0L);
+    return isRebuild() ? tally.map(MajorityTally::undecidedCount).orElse(0L) : 0;
   }
 
   static long hash(RecordKey key) {

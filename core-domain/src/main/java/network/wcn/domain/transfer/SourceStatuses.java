@@ -23,10 +23,6 @@ record SourceStatuses(
     boolean areEnough,
     Optional<FailedSource> silent,
     Optional<FailedSource> stale) {
-  static final SourceStatuses NONE =
-      new SourceStatuses(
-          RecordVersion.NONE, /* areEnough= */ true, Optional.empty(), Optional.empty());
-
   static SourceStatuses read(
       Attempt attempt,
       IntFunction<RepairReply> statusOfSlot,

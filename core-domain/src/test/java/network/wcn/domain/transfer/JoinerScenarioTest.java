@@ -26,6 +26,7 @@ import network.wcn.domain.record.Expiration;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.RecordVersion;
 import network.wcn.domain.record.StoredRecord;
+import network.wcn.domain.repair.RepairReply;
 import network.wcn.domain.replica.Replica;
 import network.wcn.domain.replica.ReplicaEvent;
 import network.wcn.domain.transfer.TransferSchedule.Attempt;
@@ -113,7 +114,9 @@ class JoinerScenarioTest {
     RecordVersion version = new RecordVersion((nowSeconds - age.toSeconds()) * 1_000_000);
     StoredRecord value =
         StoredRecord.value(Bytes.utf8("value"), new Expiration(nowSeconds + 3_600), version);
-    ShardCopy copy = new ShardCopy(attempts.getFirst(), /* isNative= */ false, nowSeconds);
+    RepairReply status = TransferScheduleTest.statusWith(Optional.empty());
+    ShardCopy copy =
+        new ShardCopy(attempts.getFirst(), status, _ -> status, /* isNative= */ false, nowSeconds);
     return copy.passes().stream()
         .filter(pass -> holders.contains(pass.source().orElse(JOINER)))
         .anyMatch(pass -> copy.toStore(pass, KEY, value).isPresent());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.atomic.log.KeyLog;
@@ -55,6 +56,8 @@ class ShardCopyTest {
 
   private boolean isNative = true;
   private boolean isPartial;
+  private RepairReply ownStatus = statusWith(Provenance.NONE);
+  private IntFunction<RepairReply> statusOfSlot = _ -> statusWith(Provenance.NONE);
   private Optional<String> problem = Optional.empty();
 
   /** What the replicas that send no shards answer to a read; {@code ?} if one is down. */
@@ -96,8 +99,11 @@ class ShardCopyTest {
     List<Integer> others = purpose == Purpose.JOIN ? List.of(1, 2, 3, 4, 5) : List.of(1, 2, 3, 4);
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), others, purpose);
-    return new ShardCopy(
-        new Attempt(1, transfer, others.subList(0, sources), isPartial, List.of()), isNative, NOW);
+    return copy(new Attempt(1, transfer, others.subList(0, sources), isPartial, List.of()));
+  }
+
+  private ShardCopy copy(Attempt attempt) {
+    return new ShardCopy(attempt, ownStatus, statusOfSlot, isNative, NOW);
   }
 
   /** Returns the live record that our database ends with. */
@@ -248,11 +254,9 @@ class ShardCopyTest {
                 NOW - roundDaysAgo * 24 * HOUR)
             .withReleases(new ServerReleases(new Release(0, minor, 0), Optional.empty()));
     isPartial = wasAway;
-    ShardCopy copy = copy(Purpose.REFILL, wasAway ? 1 : 4);
+    statusOfSlot = slot -> slot == 1 ? source : statusWith(Provenance.NONE);
 
-    var _ =
-        copy.readStatuses(
-            statusWith(Provenance.NONE), slot -> slot == 1 ? source : statusWith(Provenance.NONE));
+    ShardCopy copy = copy(Purpose.REFILL, wasAway ? 1 : 4);
 
     assertEquals(isRead, copy.nextPass().isPresent(), why);
     assertEquals(isRead, copy.failedSource().isEmpty(), why);
@@ -303,7 +307,7 @@ class ShardCopyTest {
     ShardTransfer transfer =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.of(5), List.of(1, 2, 3, 4))
             .withWitnesses();
-    ShardCopy copy = new ShardCopy(new Attempt(1, transfer, List.of(5, 1, 2)), isNative, NOW);
+    ShardCopy copy = copy(new Attempt(1, transfer, List.of(5, 1, 2)));
     StoredRecord old = valueAged(72 * HOUR);
 
     assertEquals(Optional.of(old), copy.toStore(copy.passes().getFirst(), KEY, old));
@@ -325,8 +329,7 @@ class ShardCopyTest {
   void onlyAPartialCopyOrOurOwnSweepReadsAnIncompleteDatabase() {
     ShardTransfer lost =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy partial =
-        new ShardCopy(new Attempt(1, lost, List.of(1), true, List.of()), isNative, NOW);
+    ShardCopy partial = copy(new Attempt(1, lost, List.of(1), true, List.of()));
     ShardCopy whole = copy(Purpose.REFILL, 3);
 
     assertTrue(partial.isPartial());
@@ -369,11 +372,11 @@ class ShardCopyTest {
   })
   void afterAnAcceptedLossAValueIsRemovedOnlyIfAMajorityHasHadItSince(
       long lossHoursAgo, long roundHoursAgo, boolean isRemoved, String why) {
-    RepairReply own = statusWith(new Provenance(0, NOW, NOW - roundHoursAgo * HOUR));
+    ownStatus = statusWith(new Provenance(0, NOW, NOW - roundHoursAgo * HOUR));
     RepairReply source = statusWith(new Provenance(microsAgo(lossHoursAgo), 0, 0));
-    ShardCopy copy = copy(Purpose.REFILL, 3);
+    statusOfSlot = slot -> slot == 2 ? source : statusWith(Provenance.NONE);
 
-    var _ = copy.readStatuses(own, slot -> slot == 2 ? source : statusWith(Provenance.NONE));
+    ShardCopy copy = copy(Purpose.REFILL, 3);
 
     assertEquals(
         isRemoved,
@@ -390,10 +393,8 @@ class ShardCopyTest {
   void aLateRestoreAddsNothingToAKeyThatAnAtomicStepHasDecidedOn(
       long stepHoursAgo, long valueHoursAgo, boolean isRemoved, String why) {
     MapKey map = new MapKey(KEY.namespace(), KEY.key());
+    statusOfSlot = _ -> statusWith(new Provenance(microsAgo(2), 0, 0));
     ShardCopy copy = copy(Purpose.REFILL, 3);
-    var _ =
-        copy.readStatuses(
-            statusWith(Provenance.NONE), _ -> statusWith(new Provenance(microsAgo(2), 0, 0)));
 
     var _ =
         copy.toStore(
@@ -410,11 +411,10 @@ class ShardCopyTest {
 
   @Test
   void aRoundConfirmsAYoungerValueOnlyADayLater() {
-    RepairReply own = statusWith(new Provenance(0, NOW, NOW - 20 * HOUR));
-    RepairReply source = statusWith(new Provenance(microsAgo(25), 0, 0));
-    ShardCopy copy = copy(Purpose.REFILL, 3);
+    ownStatus = statusWith(new Provenance(0, NOW, NOW - 20 * HOUR));
+    statusOfSlot = _ -> statusWith(new Provenance(microsAgo(25), 0, 0));
 
-    var _ = copy.readStatuses(own, slot -> source);
+    ShardCopy copy = copy(Purpose.REFILL, 3);
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(30 * HOUR)));
@@ -422,11 +422,9 @@ class ShardCopyTest {
 
   @Test
   void aJoinerInheritsTheLatestLossOfItsSources() {
-    Optional<RepairRequest> request =
-        copy(Purpose.JOIN, 3)
-            .readStatuses(
-                statusWith(Provenance.NONE),
-                slot -> statusWith(new Provenance(microsAgo(slot), 0, 0)));
+    statusOfSlot = slot -> statusWith(new Provenance(microsAgo(slot), 0, 0));
+
+    Optional<RepairRequest> request = copy(Purpose.JOIN, 3).lossToInherit();
 
     assertEquals(Optional.of(new RepairRequest.InheritLoss(microsAgo(1))), request);
   }
@@ -435,13 +433,10 @@ class ShardCopyTest {
   void theLossOfAReplicaThatIsEmptyCountsToo() {
     ShardTransfer lost =
         new ShardTransfer(ShardSet.ALL.ranges(), OptionalInt.empty(), List.of(1, 2));
-    ShardCopy copy =
-        new ShardCopy(new Attempt(1, lost, List.of(1), false, List.of(2)), isNative, NOW);
+    statusOfSlot =
+        slot -> statusWith(slot == 2 ? new Provenance(microsAgo(1), 0, 0) : Provenance.NONE);
 
-    var _ =
-        copy.readStatuses(
-            statusWith(Provenance.NONE),
-            slot -> statusWith(slot == 2 ? new Provenance(microsAgo(1), 0, 0) : Provenance.NONE));
+    ShardCopy copy = copy(new Attempt(1, lost, List.of(1), false, List.of(2)));
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));
@@ -449,19 +444,18 @@ class ShardCopyTest {
 
   @Test
   void inNativeModeACallThatEndsWithoutAReplyIsNoStatus() {
-    ShardCopy copy = copy(Purpose.JOIN, 1);
+    statusOfSlot = _ -> new RepairReply.Unsupported();
 
-    var _ = copy.readStatuses(statusWith(Provenance.NONE), _ -> new RepairReply.Unsupported());
+    ShardCopy copy = copy(Purpose.JOIN, 1);
 
     assertEquals(1, copy.failedSource().orElseThrow().slot());
   }
 
   @Test
   void aRebuildRemovesNothingWithoutTheStatusOfEachSource() {
-    ShardCopy copy = copy(Purpose.REFILL, 4);
-    RepairReply status = statusWith(Provenance.NONE);
+    statusOfSlot = slot -> slot == 4 ? new RepairReply.Failed("down") : statusWith(Provenance.NONE);
 
-    var _ = copy.readStatuses(status, slot -> slot == 4 ? new RepairReply.Failed("down") : status);
+    ShardCopy copy = copy(Purpose.REFILL, 4);
 
     assertEquals(
         Optional.empty(), copy.toStore(new ShardCopy.Pass.Sweep(), KEY, valueAged(72 * HOUR)));

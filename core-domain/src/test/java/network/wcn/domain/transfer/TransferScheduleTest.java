@@ -565,9 +565,10 @@ class TransferScheduleTest {
   private static int onlySweep(TransferSchedule schedule, long nowNanos) {
     List<TransferSchedule.Attempt> attempts = schedule.next(nowNanos);
     assertEquals(1, attempts.size());
+    RepairReply status = statusWith(Optional.empty());
     assertEquals(
         List.of(new ShardCopy.Pass.Sweep()),
-        new ShardCopy(attempts.getFirst(), /* isNative= */ true, 0).passes());
+        new ShardCopy(attempts.getFirst(), status, _ -> status, /* isNative= */ true, 0).passes());
     return attempts.getFirst().id();
   }
 

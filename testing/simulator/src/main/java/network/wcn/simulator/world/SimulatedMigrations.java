@@ -332,15 +332,18 @@ final class SimulatedMigrations {
     Copy(MigrationEffect.Copy effect) {
       this.effect = effect;
       this.attempt = effect.attempt();
+      RepairRequest getStatus = new RepairRequest.GetStatus();
       this.copy =
           new ShardCopy(
-              attempt, NetworkReleases.of(node.view()).isNative(), node.clock.unixSeconds());
+              attempt,
+              ask(node.slot, getStatus),
+              slot -> ask(slot, getStatus),
+              NetworkReleases.of(node.view()).isNative(),
+              node.clock.unixSeconds());
     }
 
     void begin() {
-      RepairRequest getStatus = new RepairRequest.GetStatus();
-      Optional<RepairRequest> toOwn =
-          copy.readStatuses(ask(node.slot, getStatus), slot -> ask(slot, getStatus));
+      Optional<RepairRequest> toOwn = copy.lossToInherit();
       if (toOwn.isPresent() && ask(node.slot, toOwn.get()) instanceof RepairReply.Failed) {
         runLater(/* maxMillis= */ 100, () -> driver.copyPostponed(effect));
       } else {

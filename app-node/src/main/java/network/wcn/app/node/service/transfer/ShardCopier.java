@@ -167,12 +167,16 @@ final class ShardCopier implements AutoCloseable {
    * @throws TransferException if our own database fails or has no space, or if the sources disagree
    */
   Optional<Failure> copy(MigrationEffect.Copy effect, ClusterView view) {
-    ShardCopy copy =
-        new ShardCopy(effect.attempt(), NetworkReleases.of(view).isNative(), clock.unixSeconds());
     RepairReply own = askOwnDatabase(new RepairRequest.GetStatus(), view);
     Target target = own instanceof RepairReply.Status ? Target.OURS : Target.REFERENCE;
-    copy.readStatuses(own, slot -> ask(OptionalInt.of(slot), new RepairRequest.GetStatus()))
-        .ifPresent(request -> askOwnDatabase(request, view));
+    ShardCopy copy =
+        new ShardCopy(
+            effect.attempt(),
+            own,
+            slot -> ask(OptionalInt.of(slot), new RepairRequest.GetStatus()),
+            NetworkReleases.of(view).isNative(),
+            clock.unixSeconds());
+    copy.lossToInherit().ifPresent(request -> askOwnDatabase(request, view));
     if (copy.isPartial() && hasWarnedOfPartialCopy.compareAndSet(false, true)) {
       log.warn(
           "No majority of complete replicas is available, so the rebuild merges the data of all replicas");

@@ -157,7 +157,11 @@ class ShardCopierTest {
     ShardTransfer transfer = new ShardTransfer(shards.ranges(), replaced, List.of(1, 2, 3, 4));
     long twoDaysLater = TestNetwork.NOW_SECONDS + 2 * 86_400;
     return new ShardCopy(
-        new Attempt(1, transfer, List.of(sources)), /* isNative= */ false, twoDaysLater);
+        new Attempt(1, transfer, List.of(sources)),
+        STATUS,
+        _ -> STATUS,
+        /* isNative= */ false,
+        twoDaysLater);
   }
 
   private Optional<ShardReader.Miss> copy(FrameStream source, FrameStream database) {
@@ -430,6 +434,8 @@ class ShardCopierTest {
     ShardCopy copy =
         new ShardCopy(
             new TransferSchedule.Attempt(1, refill, List.of(1), true, List.of()),
+            STATUS,
+            _ -> STATUS,
             /* isNative= */ true,
             TestNetwork.NOW_SECONDS + 2 * 86_400);
     QueuedFrames source = sendingAllAnd(item(new DataItem.Done(3)));
