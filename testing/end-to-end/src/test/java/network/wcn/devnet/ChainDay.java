@@ -217,6 +217,10 @@ final class ChainDay {
     network.devnet().kill(name);
     SecretKey key = SecretKey.random();
     int freed = network.file().chain().port() + 3;
+    network.keep(replaced(network.file().operators(), key, freed));
+    // The database reads ALLOWED_PEER_IDS when it starts.
+    network.devnet().kill(ServerName.database(3));
+    network.devnet().start(ServerName.database(3));
     CommandRun _ =
         network.operator(
             3,
@@ -232,7 +236,6 @@ final class ChainDay {
             "--secondary-port",
             Integer.toString(freed + 1),
             "--yes");
-    network.keep(replaced(network.file().operators(), key, freed));
     network.devnet().start(name);
     network.awaitEveryNode();
   }

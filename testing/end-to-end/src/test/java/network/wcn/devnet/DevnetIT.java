@@ -85,6 +85,13 @@ class DevnetIT {
     network.devnet().start(Stream.of(servers).map(ServerName::parse).toList());
   }
 
+  /** In compatible mode, a read with two replicas down needs the other three to be equal. */
+  private void awaitCatchUp() {
+    for (int number = 1; number <= network.file().operators().size(); number++) {
+      CommandRun _ = network.operator(number, "status", "--wait");
+    }
+  }
+
   private void write(Records records, int count) {
     for (int i = 0; i < count; i++) {
       String key = "key-" + acknowledged.size();
@@ -146,6 +153,7 @@ class DevnetIT {
   void acknowledgedValuesSurviveKilledDatabasesAndNodes() {
     try (WcnClient client = network.connect()) {
       Records records = client.namespace(checkedNamespace);
+      awaitCatchUp();
       try (ClientLoad load = new ClientLoad(network.records(client))) {
         network.devnet("kill", "1/db");
         network.devnet("kill", "2/db");
@@ -155,12 +163,13 @@ class DevnetIT {
         load.assertNoFailure();
       }
 
-      // Reading repairs: what was written meanwhile must then survive the loss of two others.
       assertEverythingIsThere(records, "after the databases came back");
+      awaitCatchUp();
       network.devnet("kill", "3/db");
       network.devnet("kill", "4/db");
       assertEverythingIsThere(records, "while only one of three was up all the time");
       start("3/db", "4/db");
+      awaitCatchUp();
 
       String[] nodes = {"4/node-1", "4/node-2", "5/node-1", "5/node-2"};
       try (ClientLoad load = new ClientLoad(network.records(client))) {

@@ -20,6 +20,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.api.Api;
 import network.wcn.domain.api.ClusterMethod;
 import network.wcn.domain.api.DirectMethod;
+import network.wcn.domain.api.StorageMethod;
 import network.wcn.domain.identity.PeerId;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
@@ -171,6 +172,8 @@ final class LyingNode {
             OptionalLong.of(WallClock.system().unixMicros() - 24 * 60 * MINUTE_MICROS);
         if (api == Api.CLUSTER) {
           call.answer(ClusterJson.VIEW.encode(new ApiResult.Ok<>(falseView())));
+        } else if (api == Api.REPLICA && call.method().equals(StorageMethod.REPAIR)) {
+          forward(call);
         } else if (api == Api.REPLICA) {
           call.fail();
         } else if (api == Api.COORDINATOR) {
@@ -192,6 +195,13 @@ final class LyingNode {
         stream.frames().finish();
       }
     };
+  }
+
+  /** Passes off the repair status of another operator as its own, or nobody would copy from it. */
+  private void forward(InboundCall call) {
+    CompletableFuture<Bytes> answer = new CompletableFuture<>();
+    otherReplicas.getFirst().call(call.method(), call.request(), soon(), CallOutcome.completing(answer));
+    var _ = answer.thenAccept(call::answer);
   }
 
   private void sendForgedCopy(FrameStream frames) {

@@ -120,7 +120,7 @@ class CorruptMachinesIT {
           .atMost(Duration.ofMinutes(4))
           .until(
               () -> machines.network("status").out(),
-              out -> out.contains("127.0.0.1: refuses reads"));
+              out -> out.contains("127.0.0.1 has lost data"));
       String _ = machines.server(1, "db release").done();
       for (Path machine : damaged) {
         await()
