@@ -135,6 +135,7 @@
     <resilience4j.version>2.4.0</resilience4j.version>
     <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>3.2</snakeyaml.version>
     <web3j.version>6.1.0</web3j.version>
   </properties>
 

@@ -55,6 +55,7 @@ final class FolderSecrets {
     secrets.getLast().append(line);
   }
 
+  /** Returns a YAML string, with its quotes. */
   static String base64(Bytes content) {
     return '"' + Base64.getEncoder().encodeToString(content.unsafeArray()) + '"';
   }

@@ -163,7 +163,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata: {name: wcn-%1$s-ca, namespace: "%2$s"}
-binaryData: {ca.pem: "%4$s"}
+binaryData: {ca.pem: %4$s}
 """
         .formatted(
             service.text(),

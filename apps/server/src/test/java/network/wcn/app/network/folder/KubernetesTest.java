@@ -1,5 +1,6 @@
 package network.wcn.app.network.folder;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static network.wcn.app.network.Commands.wcn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.snakeyaml.engine.v2.api.Load;
+import org.snakeyaml.engine.v2.api.LoadSettings;
 
 class KubernetesTest {
   @TempDir private Path out;
@@ -41,6 +48,23 @@ class KubernetesTest {
   void kubectlTellsWhetherANamespaceExistsOnlyIfItSucceeds(
       String program, @Nullable Boolean exists) {
     assertEquals(Optional.ofNullable(exists), new Kubectl(program).hasNamespace("shop"));
+  }
+
+  @Test
+  void theManifestIsValidYamlAndHoldsTheCertificateAuthorityOfEachService() throws IOException {
+    Iterable<Object> objects =
+        new Load(LoadSettings.builder().build())
+            .loadAllFromString(manifest("3 --gateway --relay --create-namespace"));
+
+    List<String> authorities = new ArrayList<>();
+    for (Object object : objects) {
+      if (((Map<?, ?>) object).get("binaryData") instanceof Map<?, ?> files
+          && files.get("ca.pem") instanceof String base64) {
+        authorities.add(new String(Base64.getDecoder().decode(base64), UTF_8));
+      }
+    }
+
+    assertThat(authorities).hasSize(2).allMatch(pem -> pem.startsWith("-----BEGIN CERTIFICATE"));
   }
 
   @Test
