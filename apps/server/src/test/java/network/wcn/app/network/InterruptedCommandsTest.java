@@ -153,7 +153,7 @@ class InterruptedCommandsTest {
     return next;
   }
 
-  private static void copy(Path from, Path to) throws IOException {
+  static void copy(Path from, Path to) throws IOException {
     for (Path file : FileTree.filesOf(from)) {
       Path copy = to.resolve(from.relativize(file));
       Files.createDirectories(copy.getParent());

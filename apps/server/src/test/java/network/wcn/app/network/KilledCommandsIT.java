@@ -83,18 +83,22 @@ class KilledCommandsIT {
     return killAfter(step, SYNC_OR_REQUEST, network.wcn.cli.Main.class, words);
   }
 
-  /** Backs up a single machine that has one record, and returns the command that restores it. */
-  private String restoreCommand() throws IOException {
+  private void backUpAMachineWithOneRecord() throws IOException {
     Path old = root.resolve("old");
-    String machine = "--host 127.0.0.1 --base-port " + basePort;
-    String _ = wcn("network init %s --out %s", machine, old).done();
+    String _ = wcn("network init --host 127.0.0.1 --base-port %d --out %s", basePort, old).done();
     try (LocalMachines machines = new LocalMachines(old)) {
       machines.start(1);
       await().until(() -> machines.client("client.json", "set key kept").status() == 0);
       String _ = machines.network("backup " + root.resolve("all.wcn")).done();
     }
-    return "network restore %s/all.wcn --key-file %s/owner/owner.key %s --out "
-        .formatted(root, old, machine);
+  }
+
+  /** A restore supersedes the old network's directory, so each command gets a copy of it. */
+  private String restoreCommand(Path directory) throws IOException {
+    Path old = Path.of(directory + "-old");
+    InterruptedCommandsTest.copy(root.resolve("old"), old);
+    return "network restore %s/all.wcn --key-file %s/owner/owner.key --host 127.0.0.1 --base-port %d --out %s"
+        .formatted(root, old, basePort, directory);
   }
 
   private static void assertStartsWithTheRecord(Path directory) {
@@ -108,11 +112,15 @@ class KilledCommandsIT {
 
   @Test
   void aKilledRestoreIsRepeatedOrHasFinished() throws Exception {
-    String restore = restoreCommand();
+    backUpAMachineWithOneRecord();
     int step = 1;
-    for (; killCommandAfter(step, restore + root.resolve("net-" + step)); step++) {
+    for (; ; step++) {
       Path directory = root.resolve("net-" + step);
-      Commands.Result again = wcn(restore + directory);
+      String restore = restoreCommand(directory);
+      if (!killCommandAfter(step, restore)) {
+        break;
+      }
+      Commands.Result again = wcn(restore);
 
       assertTrue(again.status() == 0 || again.err().contains("holds a network"), again.err());
       assertStartsWithTheRecord(directory);
@@ -123,11 +131,11 @@ class KilledCommandsIT {
 
   @Test
   void aRestoredMachineWhoseFirstStartIsKilledStartsWithItsRecords() throws Exception {
-    String restore = restoreCommand();
+    backUpAMachineWithOneRecord();
     int step = 0;
     for (boolean isKilled = true; isKilled; ) {
       Path directory = root.resolve("net-" + ++step);
-      String _ = wcn(restore + directory).done();
+      String _ = wcn(restoreCommand(directory)).done();
 
       isKilled =
           killAfter(
