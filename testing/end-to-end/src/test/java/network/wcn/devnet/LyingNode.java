@@ -200,7 +200,9 @@ final class LyingNode {
   /** Passes off the repair status of another operator as its own, or nobody would copy from it. */
   private void forward(InboundCall call) {
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
-    otherReplicas.getFirst().call(call.method(), call.request(), soon(), CallOutcome.completing(answer));
+    otherReplicas
+        .getFirst()
+        .call(call.method(), call.request(), soon(), CallOutcome.completing(answer));
     var _ = answer.thenAccept(call::answer);
   }
 

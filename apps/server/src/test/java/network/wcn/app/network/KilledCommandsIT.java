@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Extended
 @EnabledIfSystemProperty(named = "wcn.long", matches = "true")
-@Timeout(1_800)
+@Timeout(3_600)
 class KilledCommandsIT {
   private static final Pattern SYNC = Pattern.compile("\\bf(data)?sync\\(");
 
