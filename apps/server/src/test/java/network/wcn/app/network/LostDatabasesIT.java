@@ -65,7 +65,7 @@ class LostDatabasesIT {
       for (int machine : machines.all()) {
         assertStoppedByLoss(machines, "127.0.0." + machine);
         machines.kill(List.of(machine));
-        String _ = machines.db(machine, "backup restore " + backups.get(machine - 1));
+        String _ = machines.db(machine, "backup restore --accept-old " + backups.get(machine - 1));
         machines.start(List.of(machine));
       }
 
