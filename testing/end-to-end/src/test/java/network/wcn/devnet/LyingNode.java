@@ -197,7 +197,7 @@ final class LyingNode {
     };
   }
 
-  /** Passes off the repair status of another operator as its own, or nobody would copy from it. */
+  /** Answers with another operator's repair status, because a source without one is not used. */
   private void forward(InboundCall call) {
     CompletableFuture<Bytes> answer = new CompletableFuture<>();
     otherReplicas

@@ -47,7 +47,7 @@ final class FolderSecrets {
   }
 
   private static void add(List<StringBuilder> secrets, String key, Bytes content) {
-    String line = "\n  " + key + ": " + base64(content);
+    String line = "\n  " + key + ": " + quotedBase64(content);
     if (!secrets.getLast().isEmpty()
         && secrets.getLast().length() + line.length() > MAX_SECRET_BYTES) {
       secrets.add(new StringBuilder());
@@ -55,8 +55,7 @@ final class FolderSecrets {
     secrets.getLast().append(line);
   }
 
-  /** Returns a YAML string, with its quotes. */
-  static String base64(Bytes content) {
+  static String quotedBase64(Bytes content) {
     return '"' + Base64.getEncoder().encodeToString(content.unsafeArray()) + '"';
   }
 

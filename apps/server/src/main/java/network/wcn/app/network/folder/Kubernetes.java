@@ -101,7 +101,7 @@ public record Kubernetes(NetworkDirectory directory, NetworkPlan plan) {
             "shared",
             folders.sharedFiles(),
             "client",
-            FolderSecrets.base64(
+            FolderSecrets.quotedBase64(
                 Bytes.utf8(
                     plan.configOf(NetworkDirectory.FIRST_CLIENT).orElseThrow().secretText())));
     try (InputStream in =
@@ -169,6 +169,7 @@ binaryData: {ca.pem: %4$s}
             service.text(),
             namespace(),
             service.portAt(any),
-            FolderSecrets.base64(Bytes.utf8(ServiceCertificates.of(plan, service).authority())));
+            FolderSecrets.quotedBase64(
+                Bytes.utf8(ServiceCertificates.of(plan, service).authority())));
   }
 }
