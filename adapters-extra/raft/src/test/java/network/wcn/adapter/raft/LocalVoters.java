@@ -24,6 +24,7 @@ import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.membership.ContractCall;
 import network.wcn.domain.membership.ContractView;
+import network.wcn.harness.Directories;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.engine.FileTree;
 import network.wcn.tck.cluster.TestAccount;
@@ -177,11 +178,7 @@ final class LocalVoters implements AutoCloseable {
   /** Replaces the directory {@code to} by a copy of {@code from}. */
   static void copy(Path from, Path to) throws IOException {
     FileTree.remove(to);
-    for (Path file : FileTree.filesOf(from)) {
-      Path copy = to.resolve(from.relativize(file));
-      Files.createDirectories(copy.getParent());
-      Files.copy(file, copy);
-    }
+    Directories.copy(from, to);
   }
 
   /** Copies what a crash of a running voter would leave. */

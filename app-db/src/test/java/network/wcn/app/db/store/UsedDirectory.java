@@ -15,6 +15,7 @@ import network.wcn.adapter.lmdb.LmdbStoreEngine;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.adapter.rocksdb.RocksStoreEngine;
 import network.wcn.app.db.backup.TestDatabase;
+import network.wcn.harness.Directories;
 import network.wcn.port.backup.StoreEngine;
 import network.wcn.port.metrics.Metrics;
 import network.wcn.port.storage.Merge;
@@ -111,10 +112,7 @@ final class UsedDirectory implements AutoCloseable {
 
   static void copy(Path from, Path to) throws IOException {
     FileTree.remove(to);
-    Files.createDirectories(to.resolve("db"));
-    for (Path file : FileTree.filesOf(from)) {
-      Files.copy(file, to.resolve(from.relativize(file)));
-    }
+    Directories.copy(from, to);
   }
 
   static List<Path> logsIn(Path directory) throws IOException {

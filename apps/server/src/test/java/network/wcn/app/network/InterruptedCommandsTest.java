@@ -24,6 +24,7 @@ import network.wcn.app.network.plan.HostSpec;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
 import network.wcn.app.network.plan.Site;
+import network.wcn.harness.Directories;
 import network.wcn.harness.Extended;
 import network.wcn.harness.InterruptedFiles;
 import network.wcn.port.storage.engine.FileTree;
@@ -153,14 +154,6 @@ class InterruptedCommandsTest {
     return next;
   }
 
-  static void copy(Path from, Path to) throws IOException {
-    for (Path file : FileTree.filesOf(from)) {
-      Path copy = to.resolve(from.relativize(file));
-      Files.createDirectories(copy.getParent());
-      Files.copy(file, copy);
-    }
-  }
-
   @Test
   void aRepeatedChangeEndsWithTheSameFilesAndTheSameCustomSettings() throws IOException {
     Path outdated = root.resolve("outdated");
@@ -192,14 +185,14 @@ class InterruptedCommandsTest {
 
   private void assertRepeatable(Path outdated, NetworkPlan network) throws IOException {
     Path model = root.resolve("model");
-    copy(outdated, model);
+    Directories.copy(outdated, model);
     assertEquals(network, synchronize(model, network));
 
     int changes =
         InterruptedFiles.afterEachChange(
             root,
             (directory, files) -> {
-              copy(outdated, directory);
+              Directories.copy(outdated, directory);
               try {
                 NetworkPlan _ = synchronize(files.wrap(directory), network);
               } catch (IOException e) {

@@ -17,6 +17,7 @@ import network.wcn.app.network.folder.FolderWriter;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.plan.Machine;
 import network.wcn.app.network.plan.NetworkPlan;
+import network.wcn.harness.Directories;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.ChildProcess;
 import network.wcn.tck.process.TestPorts;
@@ -96,7 +97,7 @@ class KilledCommandsIT {
   /** A restore supersedes the old network's directory, so each command gets a copy of it. */
   private String restoreCommand(Path directory) throws IOException {
     Path old = Path.of(directory + "-old");
-    InterruptedCommandsTest.copy(root.resolve("old"), old);
+    Directories.copy(root.resolve("old"), old);
     return "network restore %s/all.wcn --key-file %s/owner/owner.key --host 127.0.0.1 --base-port %d --out %s"
         .formatted(root, old, basePort, directory);
   }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import network.wcn.harness.Directories;
 import network.wcn.tck.process.ChildProcess;
 
 /** Builds the examples as their users do: outside the checkout, against the installed artifacts. */
@@ -17,14 +18,9 @@ final class Examples {
 
   /** Copies an example into the empty directory {@code project}, and returns that. */
   static Path copy(String name, Path project) throws IOException {
-    Files.createDirectories(project);
     Path example = ROOT.resolve("examples").resolve(name);
+    Directories.copy(example.resolve("src"), project.resolve("src"));
     Files.copy(example.resolve("pom.xml"), project.resolve("pom.xml"));
-    try (Stream<Path> sources = Files.walk(example.resolve("src"))) {
-      for (Path source : sources.toList()) {
-        Files.copy(source, project.resolve(example.relativize(source)));
-      }
-    }
     return project;
   }
 

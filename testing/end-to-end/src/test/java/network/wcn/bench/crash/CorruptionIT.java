@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import network.wcn.harness.Directories;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
@@ -57,7 +58,7 @@ class CorruptionIT {
       Files.move(data, whole);
       for (int flip = 0; flip < FLIPS; flip++) {
         FileTree.remove(data);
-        copy(whole, data);
+        Directories.copy(whole, data);
         String flipped = flipOneBit(data, flip, random);
         outcomes.add(flipped + " " + outcome(database));
       }
@@ -82,14 +83,6 @@ class CorruptionIT {
     }
     database.kill();
     return refused.isEmpty() ? "harmless" : "refused when read";
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.toList()) {
-        Files.copy(file, to.resolve(from.relativize(file).toString()));
-      }
-    }
   }
 
   /** Takes a file of another kind each time. */

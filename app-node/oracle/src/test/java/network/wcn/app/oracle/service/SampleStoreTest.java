@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import network.wcn.app.base.disk.DiskCalls;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.audit.AuditTally;
@@ -21,6 +20,7 @@ import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.EpochSamples;
 import network.wcn.domain.incentive.OperatorUptime;
 import network.wcn.domain.incentive.Usage;
+import network.wcn.harness.Directories;
 import network.wcn.port.storage.engine.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,12 +81,7 @@ class SampleStoreTest {
   /** The fixture was written by the oracle of 0.4.0. */
   @Test
   void aDirectoryWithAuditsAndSignaturesOpensWhole() throws IOException {
-    Path fixture = Path.of("src/test/resources/oracle-0.4.0");
-    try (Stream<Path> files = Files.walk(fixture)) {
-      for (Path file : files.skip(1).toList()) {
-        Files.copy(file, directory.resolve(fixture.relativize(file)));
-      }
-    }
+    Directories.copy(Path.of("src/test/resources/oracle-0.4.0"), directory);
     SampleStore store = new SampleStore(directory);
     OperatorId rewards = OperatorId.parse("0x" + "ab".repeat(20));
 
