@@ -376,7 +376,7 @@ class DatabaseProcessIT {
       int port = process.port("primary");
       awaitHealth(process, "{\"ready\":true,\"reasons\":[],\"data\":\"incomplete\"}");
       assertEquals(StorageResponse.of(Refusal.refilling()), ask(transport, port, read));
-      awaitHealth(process, "{\"ready\":false,\"reasons\":[\"unfilled\"],\"data\":\"incomplete\"}");
+      awaitHealth(process, "{\"ready\":false,\"reasons\":[\"refilling\"],\"data\":\"incomplete\"}");
 
       assertEquals(0, DatabaseCommand.execute("release", "--dir=" + directory.resolve("database")));
 

@@ -36,7 +36,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   private final Readiness readiness;
   private final Ticker ticker;
   private volatile boolean isInUse;
-  private volatile Optional<Deadline> stallDeadline = Optional.empty();
+  private volatile Deadline stallDeadline;
 
   /** The shards that were missing after the latest report of a node. */
   private MissingShards reported = MissingShards.NONE;
@@ -45,6 +45,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
     this.file = file;
     this.readiness = readiness;
     this.ticker = ticker;
+    this.stallDeadline = Deadline.after(ticker, STALL_TIMEOUT);
   }
 
   @Override
@@ -61,7 +62,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   }
 
   private void noteProgress() {
-    stallDeadline = Optional.of(Deadline.after(ticker, STALL_TIMEOUT));
+    stallDeadline = Deadline.after(ticker, STALL_TIMEOUT);
   }
 
   @Override
@@ -99,9 +100,11 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
   /** Updates the server's readiness. */
   public synchronized void updateReadiness() {
     Replica replica = file.replica();
-    boolean isRebuilding = stallDeadline.filter(end -> !end.hasPassed(ticker)).isPresent();
     boolean refusesReads = isInUse && !replica.hasNoMissingShards();
-    boolean isStalled = refusesReads && !isRebuilding;
+    if (!refusesReads) {
+      noteProgress(); // The timeout starts with the refusals.
+    }
+    boolean isStalled = refusesReads && stallDeadline.hasPassed(ticker);
     if (isStalled && !readiness.reasons().contains(Unready.UNFILLED)) {
       log.atWarn()
           .addKeyValue("shards", file.count())
@@ -109,7 +112,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
           .log(
               "The database refuses reads because it lacks data, and no rebuild is making progress");
     }
-    readiness.set(Unready.REFILLING, refusesReads && isRebuilding);
+    readiness.set(Unready.REFILLING, refusesReads && !isStalled);
     readiness.set(Unready.UNFILLED, isStalled);
     ReplicaPhase displayedPhase =
         replica.hasNoMissingShards() ? replica.dataPhase() : ReplicaPhase.INCOMPLETE;
