@@ -20,12 +20,14 @@ import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.operation.Answer;
 import network.wcn.domain.operation.Operation;
+import network.wcn.domain.record.MapKey;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.repair.CaughtUpLease;
 import network.wcn.domain.repair.Moment;
 import network.wcn.domain.replication.StorageRequest;
 import network.wcn.domain.replication.StorageResponse;
+import network.wcn.domain.replication.reads.PageLimits;
 import network.wcn.port.storage.Merge;
 import network.wcn.port.time.Ticker;
 import network.wcn.tck.rpc.RecordedCall;
@@ -79,15 +81,16 @@ class NearestReadsTest {
     timer.close();
   }
 
-  private RecordedCall read() {
+  private RecordedCall read(Operation read) {
     RecordedCall call =
-        RecordedCall.of(TestNetwork.CLIENT, StorageRequest.ofClient(GET), TestNetwork.soon());
-    service.serve(call, new ClientRequest(GET, true), network.view());
+        RecordedCall.of(TestNetwork.CLIENT, StorageRequest.ofClient(read), TestNetwork.soon());
+    service.serve(call, new ClientRequest(read, true), network.view());
     return call;
   }
 
   private boolean findsRecord() {
-    Answer answer = assertInstanceOf(StorageResponse.Succeeded.class, read().response()).answer();
+    Answer answer =
+        assertInstanceOf(StorageResponse.Succeeded.class, read(GET).response()).answer();
     return ((Answer.Found) answer).record().isPresent();
   }
 
@@ -97,6 +100,18 @@ class NearestReadsTest {
     assertFalse(findsRecord());
     assertEquals(1, replicas.asked().size());
     assertTrue(metrics.text().contains("wcn_node_nearest_reads{route=\"local\"} 1\n"));
+  }
+
+  @Test
+  void aReplicaAloneAnswersAScanForMoreFieldsThanTheReferenceAllows() {
+    Operation scan =
+        new Operation.HScan(
+            new MapKey(KEY.namespace(), KEY.key()),
+            PageLimits.MAX_ENTRIES_OF_REFERENCE + 1,
+            Optional.empty());
+
+    assertInstanceOf(StorageResponse.Succeeded.class, read(scan).response());
+    assertEquals(1, replicas.asked().size());
   }
 
   @Test
@@ -151,6 +166,6 @@ class NearestReadsTest {
   @Test
   void anIsolatedNodeFailsInsteadOfServingOldData() {
     List.of(1, 2, 3).forEach(replicas::cutOff);
-    assertInstanceOf(StorageResponse.Refused.class, read().response());
+    assertInstanceOf(StorageResponse.Refused.class, read(GET).response());
   }
 }
