@@ -6,12 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import network.wcn.adapter.raft.ViewBackup;
 import network.wcn.adapter.raft.VoterAddress;
 import network.wcn.app.network.folder.NetworkDirectory;
 import network.wcn.app.network.health.MachineHealth;
@@ -23,7 +25,9 @@ import network.wcn.app.network.plan.SealedPlan;
 import network.wcn.app.network.running.NetworkStatus;
 import network.wcn.app.network.running.RunningNetwork;
 import network.wcn.cli.contract.VoterTable;
+import network.wcn.domain.Bytes;
 import network.wcn.domain.identity.PeerId;
+import network.wcn.domain.membership.ContractView;
 import network.wcn.harness.Extended;
 import network.wcn.tck.process.TestPorts;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,7 @@ class TwoAdministratorsIT {
       grantAtOnce(machines);
       changeTheOwnersKey(machines);
       refuseToPullWithAnUnreadableSettingsFile();
+      refuseToPullAnOlderView();
       restartAfter(machines, "rotate 127.0.0.2", 2, 2);
       findTheNetworkWithoutAnyKeyOfAVoter();
       startWithTheOldKeys(machines);
@@ -102,6 +107,33 @@ class TwoAdministratorsIT {
     assertThat(pull.err()).contains("are not stored in the network", file.toString());
     assertThat(other("revoke b").err()).contains("Warning: your settings of 127.0.0.3");
     Files.writeString(file, valid);
+  }
+
+  /** As if the voters had been restored from the export of one that lagged. */
+  private void refuseToPullAnOlderView() throws IOException {
+    Path file = second.resolve("owner").resolve(NetworkDirectory.VIEW);
+    ViewBackup saved = ViewBackup.decode(Bytes.wrap(Files.readAllBytes(file)));
+    ContractView view = saved.view();
+    ContractView newer =
+        new ContractView(
+            view.owner(),
+            view.settings(),
+            view.operatorSlots(),
+            view.keyspaces(),
+            view.keyspaceVersion(),
+            view.migration(),
+            view.maintenance(),
+            view.version().add(BigInteger.TEN));
+    byte[] content = new ViewBackup(saved.network(), newer).encode().toArray();
+    Files.write(file, content);
+
+    Commands.Result pull = other("pull");
+    assertEquals(1, pull.status());
+    assertThat(pull.err()).contains("the network has an older view than " + file);
+    assertThat(file).hasBinaryContent(content);
+
+    Files.delete(file);
+    String _ = other("pull").done();
   }
 
   /** As if the keys of all machines had been rotated since the second directory was refreshed. */
