@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.OptionalLong;
 import network.wcn.adapter.rocksdb.RocksSettings;
 import network.wcn.app.db.backup.TestDatabase;
 import network.wcn.harness.Extended;
@@ -60,7 +59,7 @@ class CommitCostIT {
         }
         noted.checkBackground();
       }
-      assertEquals(OptionalLong.of(noted.commitPosition()), CommitFile.read(database));
+      assertEquals(noted.commitPosition(), CommitFile.read(database).orElseThrow().position());
     }
     System.out.printf(
         "%s: %d us a commit, %d us with COMMITTED%n",
