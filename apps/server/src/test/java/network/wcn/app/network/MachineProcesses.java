@@ -1,7 +1,6 @@
 package network.wcn.app.network;
 
 import static network.wcn.harness.Waiting.await;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -15,9 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import network.wcn.adapter.raft.ViewBackup;
+import network.wcn.app.base.command.ExitStatus;
 import network.wcn.domain.Bytes;
 import network.wcn.domain.membership.DataMark;
 import network.wcn.tck.process.ChildProcess;
@@ -113,15 +114,23 @@ final class MachineProcesses implements AutoCloseable {
     return process.children().findAny().orElse(process.toHandle());
   }
 
-  /** Runs {@code wcn server db} with the folder and the clock of a machine; returns its output. */
-  String db(int machine, String words) throws IOException {
+  /**
+   * Runs {@code wcn server db} with the folder and the clock of a machine, and returns its output.
+   * Repeats it while the database is busy, as with a scheduled backup.
+   */
+  String db(int machine, String words) {
+    return awaitWhileRunning()
+        .until(() -> tryDb(machine, words), result -> result.status() != ExitStatus.BUSY)
+        .done();
+  }
+
+  private Commands.Result tryDb(int machine, String words) throws IOException {
     Process command =
         java(network.wcn.app.server.Main.class, "--dir " + folder(machine) + " db " + words)
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     String out = new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertEquals(0, command.onExit().join().exitValue(), out);
-    return out;
+    return new Commands.Result(command.onExit().join().exitValue(), out, "");
   }
 
   /** Waits until the network is healthy. Warnings, as about this computer's disk, may remain. */
@@ -148,10 +157,13 @@ final class MachineProcesses implements AutoCloseable {
 
   /** Waits until {@code wcn network status} says that. */
   void awaitStatus(String wanted) {
+    awaitStatus(Pattern.compile(wanted, Pattern.LITERAL));
+  }
+
+  void awaitStatus(Pattern wanted) {
     awaitWhileRunning()
         .until(
-            () -> Commands.wcn("network status --dir %s", directory).out(),
-            out -> out.contains(wanted));
+            () -> Commands.wcn("network status --dir %s", directory).out(), wanted.asPredicate());
   }
 
   /** Runs a command of {@code wcn client} until it succeeds or finds nothing. */

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.Pattern;
 import network.wcn.harness.Extended;
 import network.wcn.harness.Seeds;
 import network.wcn.port.storage.engine.FileTree;
@@ -149,10 +150,11 @@ class PowerCutIT {
   }
 
   /** Accepts the loss of these machines, once each of them has copied all that the others have. */
-  private static void release(MachineProcesses machines, List<Integer> lost) throws IOException {
+  private static void release(MachineProcesses machines, List<Integer> lost) {
     for (int machine : lost) {
       machines.awaitStatus(
-          "127.0.0.%1$d: refuses reads, because 127.0.0.%1$d has lost data".formatted(machine));
+          Pattern.compile(
+              "127.0.0.%1$d.*: refuses reads, because 127.0.0.%1$d has lost".formatted(machine)));
     }
     for (int machine : lost) {
       String _ = machines.db(machine, "release");
