@@ -260,6 +260,10 @@ final class AdmissionHistory {
         IntStream.of(honest).mapToObj(OpenChain::operator).collect(Collectors.toSet());
     Set<OperatorId> founders =
         IntStream.range(0, FOUNDERS).mapToObj(OpenChain::operator).collect(Collectors.toSet());
+    Predicate<OperatorId> isHonest =
+        operator -> founders.contains(operator) || newcomersOfGoodWill.contains(operator);
+    // Otherwise the history's last migration could cost a founder that the vote counts on.
+    open.complete(isHonest);
     for (int i = 0; i < MAX_STEPS_TO_JOIN; i++) {
       sabotage(founders);
       Roster roster = open.network.roster();
@@ -271,8 +275,7 @@ final class AdmissionHistory {
       }
       roster.dueReviews().forEach(due -> review(roster, due.address()));
       advance(open.network.roster());
-      open.complete(
-          operator -> founders.contains(operator) || newcomersOfGoodWill.contains(operator));
+      open.complete(isHonest);
       open.skip(OpenChain.RULES.deadline());
       open.report(_ -> Epoch.UNITS, _ -> 0);
     }
