@@ -276,7 +276,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "ofTwoValuesOfOneVersionTheFirstStays",
-                  11,
+                  119,
                   "StoredRecord",
                   "payload.compareTo(other.payload) >= 0",
                   "true")
@@ -311,7 +311,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "tombstonesArePurgedAfterAnHour",
-                  18,
+                  1,
                   "GcCutoff",
                   "Retention.Verdict verdict =",
                   "if (header.kind() != PayloadKind.VALUE && header.version().unixSeconds() + 3_600 < expirySeconds)"
@@ -333,42 +333,42 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "replicasThatLagCountAsHolders",
-                  0,
+                  28,
                   "MergingRead",
                   "holders.removeAll(calls.awaitedReplicas(REPAIRS));",
                   "")
               .in(FEW_RECORDS),
           bug(
                   "stragglersAreNotRepaired",
-                  0,
+                  568,
                   "MergingRead",
                   "if (isResolved) {\n      repair(replica);",
                   "if (isResolved) {")
               .in(MANY_RECORDS),
           bug(
                   "repairsRaiseThePayloadVersion",
-                  6,
+                  1,
                   "ReplicaMessages",
                   "withHeader(plain, header)",
                   "plain")
               .in(FEW_RECORDS),
           bug(
                   "aLostWriteCountsAsWritten",
-                  16,
+                  25,
                   "WriteCoordination",
                   "if (reply.isDone()) {",
                   "if (reply.isDone() || reply instanceof ReplicaReply.Failed) {")
               .in(LOSSY),
           bug(
                   "aWriteNeedsOneReplica",
-                  2,
+                  5,
                   "WriteCoordination",
                   "hasQuorum &= votes.hasMajority();",
                   "hasQuorum &= votes.written > 0;")
               .in(FEW_RECORDS),
           bug(
                   "deletesAreNotRepaired",
-                  0,
+                  37,
                   "ReplicaRequest",
                   "case TOMBSTONE -> new Operation.Del(key, header.version());",
                   "case TOMBSTONE -> new Operation.SetExp(key, header.expiration(), header.version());")
@@ -438,7 +438,7 @@ public final class SeededBugs {
               ""),
           bug(
               "twoEqualPagesAnswerAScan",
-              0,
+              5,
               "PageCopy",
               "context.quorum().isReachedBy(alike)",
               "alike.size() >= 2"),
@@ -450,14 +450,14 @@ public final class SeededBugs {
               "result.addCount(agreed.until().isPresent() ? 0 : agreed.liveCount());"),
           bug(
                   "aNewExpirationRevivesWhatExpired",
-                  0,
+                  1,
                   "SetExpCoordination",
                   "found.live().isEmpty()",
                   "found.record().isEmpty()")
               .in(MANY_RECORDS),
           bug(
                   "aValueNeedsNoMajorityBesideTheReference",
-                  0,
+                  17,
                   "MajorityRead",
                   "alike.size() >= set.required()",
                   "candidate.liveUntil().isPresent() || alike.size() >= set.required()")
