@@ -23,7 +23,9 @@ final class ShowCommand implements Runnable {
             .put("running", devnet.isRunning(name))
             .put("primary", peer + server.primaryPort())
             .put("secondary", peer + server.secondaryPort())
-            .put("metrics", "http://" + server.address() + ":" + server.metricsPort() + "/metrics")
+            .put(
+                "metrics",
+                "http://" + DevnetPlan.LOOPBACK + ":" + server.metricsPort() + "/metrics")
             .put("log", ServerProcesses.log(file, name));
     file.regionOf(name).ifPresent(region -> shown.put("region", region));
     if (name.isVoter()) {

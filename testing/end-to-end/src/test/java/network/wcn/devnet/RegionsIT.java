@@ -79,7 +79,8 @@ class RegionsIT {
 
     Map<String, Integer> limits = Map.of("eu", 90, "us", 90, "ap", 170);
     JsonNode rows = run.json().get("rows");
-    assertEquals(3 * 2 * 2, rows.size());
+    // A read and a write on each of two routes, a lock and an atomic HSET.
+    assertEquals(limits.size() * 6, rows.size());
     for (JsonNode row : rows) {
       assertEquals(limits.get(row.get("region").asText()), row.get("limit_ms").asInt());
       // No load on this machine can make an operation faster than the relay allows.

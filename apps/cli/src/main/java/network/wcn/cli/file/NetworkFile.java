@@ -1,5 +1,6 @@
 package network.wcn.cli.file;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -165,8 +166,10 @@ public final class NetworkFile {
         : List.of();
   }
 
+  /** A devnet with regions lists its nodes at the loopback address of its relay for QUIC. */
   private URI metricsUrl(String node) {
-    String host = value(node + "/address", SettingType.HOST).getHostAddress();
+    InetAddress listed = value(node + "/address", SettingType.HOST);
+    String host = listed.isLoopbackAddress() ? "127.0.0.1" : listed.getHostAddress();
     return URI.create("http://" + host + ":" + value(node + "/metrics_port", PORT));
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,6 +16,8 @@ import network.wcn.client.ClientNode;
 import network.wcn.wire.identity.SecretKey;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NetworkFileTest {
   private static final String NETWORK =
@@ -37,6 +40,17 @@ class NetworkFileTest {
     assertEquals(
         List.of(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 3010)),
         nodes(NETWORK).stream().map(ClientNode::address).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"127.0.0.2, http://127.0.0.1:3012", "192.0.2.1, http://192.0.2.1:3012"})
+  void thePagesOfANodeOnThisMachineAreAtTheUsualLoopbackAddress(String address, URI pages)
+      throws IOException {
+    String text =
+        NETWORK.replace("localhost", address).replace("3010", "3010, \"metrics_port\": 3012");
+    Path file = Files.writeString(directory.resolve("net.json"), text);
+
+    assertEquals(List.of(pages), NetworkFile.read(file).metricsUrls());
   }
 
   @Test
