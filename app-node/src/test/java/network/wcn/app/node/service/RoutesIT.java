@@ -204,9 +204,11 @@ class RoutesIT {
 
   @Test
   void aDirectReadRepairsYoungAndOldRecords() {
+    Operation.Set young = set("young", Duration.ofHours(1), HOUR);
+    Operation.Set old = set("old", Duration.ofDays(3), HOUR);
     for (int slot = 0; slot < OPERATORS - 1; slot++) {
-      askDatabase(slot, set("young", Duration.ofHours(1), HOUR));
-      askDatabase(slot, set("old", Duration.ofDays(3), HOUR));
+      askDatabase(slot, young);
+      askDatabase(slot, old);
     }
     try (WcnClient client = connectDirectly(CLIENT)) {
       Records records = client.namespace(NAMESPACE);
