@@ -9,6 +9,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.map.MapState;
 import network.wcn.domain.membership.ClusterView;
+import network.wcn.domain.membership.KeyspaceSchedule;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.record.RecordKey;
 import network.wcn.domain.reference.ModeSwitch;
@@ -101,9 +102,21 @@ public final class DirectRights {
   private static boolean matchesCurrentKeyspace(
       ClusterView view, DirectRequest direct, long nowUnixNanos) {
     OptionalLong version = direct.request().keyspaceVersion();
-    return direct.migrationId() == view.contract().migration().id()
-        && version.isPresent()
+    return version.isPresent()
+        && meansSameKeyspace(view, direct.migrationId(), version.getAsLong())
         && view.schedule().acceptsOperation(version.getAsLong(), nowUnixNanos);
+  }
+
+  /**
+   * Returns whether {@code version} names the same keyspace for a client and for the node. A
+   * migration starts from the keyspace that the one before it has left, so a client has as much
+   * time to learn of the start as a node.
+   */
+  private static boolean meansSameKeyspace(ClusterView view, long migrationId, long version) {
+    long latest = view.contract().migration().id();
+    KeyspaceSchedule schedule = view.schedule();
+    return migrationId == latest
+        || (migrationId == latest - 1 && schedule.migrating() && version == schedule.oldVersion());
   }
 
   private static boolean isReplicaOf(ClusterView view, int slot, ShardId shard) {

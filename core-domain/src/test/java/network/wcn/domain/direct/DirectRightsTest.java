@@ -84,6 +84,10 @@ class DirectRightsTest {
 
   /** Lets migration {@code id} run since a minute: slot 5 replaces slot 0. */
   private void migrate(long id) {
+    migrate(id, NOW - 60);
+  }
+
+  private void migrate(long id, long startedAt) {
     ContractView before = ViewFixture.sixOperators();
     KeyspaceSpec target = ViewFixture.spec(List.of(1, 2, 3, 4, 5));
     view =
@@ -94,7 +98,7 @@ class DirectRightsTest {
                 before.operatorSlots(),
                 List.of(before.keyspaceInForce(), target),
                 1,
-                new ContractMigration(id, NOW - 60, 0, target.operators()),
+                new ContractMigration(id, startedAt, 0, target.operators()),
                 Optional.empty(),
                 BigInteger.TWO));
   }
@@ -260,6 +264,25 @@ class DirectRightsTest {
     migrate(2);
     migrationId = 1;
     keyspaceVersion = OptionalLong.of(1);
+
+    assertRefused(DirectRefusal.KEYSPACE, check(SET));
+  }
+
+  @Test
+  void aClientMayMissTheStartOfAMigrationUntilItTakesEffect() {
+    migrationId = 1;
+    migrate(2, NOW - 1);
+    assertEquals(new Verdict.Serve(2, request(SET)), check(SET));
+
+    migrate(2, NOW - 60);
+    assertRefused(DirectRefusal.KEYSPACE, check(SET));
+  }
+
+  /** Its version may be that of an aborted migration. */
+  @Test
+  void aClientThatHasMissedTwoMigrationsIsRefusedAtOnce() {
+    migrationId = 1;
+    migrate(3, NOW - 1);
 
     assertRefused(DirectRefusal.KEYSPACE, check(SET));
   }
