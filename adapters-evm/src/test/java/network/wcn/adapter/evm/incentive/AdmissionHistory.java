@@ -262,7 +262,7 @@ final class AdmissionHistory {
         IntStream.range(0, FOUNDERS).mapToObj(OpenChain::operator).collect(Collectors.toSet());
     Predicate<OperatorId> isHonest =
         operator -> founders.contains(operator) || newcomersOfGoodWill.contains(operator);
-    // Otherwise the history's last migration could cost a founder that the vote counts on.
+    // If the history's last migration became overdue, it would mark a founder as stalled.
     open.complete(isHonest);
     for (int i = 0; i < MAX_STEPS_TO_JOIN; i++) {
       sabotage(founders);

@@ -58,10 +58,10 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
 
   @Override
   public void imported() {
-    noteProgress();
+    restartStallTimeout();
   }
 
-  private void noteProgress() {
+  private void restartStallTimeout() {
     stallDeadline = Deadline.after(ticker, STALL_TIMEOUT);
   }
 
@@ -90,7 +90,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
     MissingShards missing = file.merge(known);
     if (!missing.equals(reported)) {
       reported = missing;
-      noteProgress();
+      restartStallTimeout();
     }
     isInUse = true;
     updateReadiness();
@@ -102,7 +102,7 @@ public final class CompletenessTracker implements RebuildListener, ShardDrops {
     Replica replica = file.replica();
     boolean refusesReads = isInUse && !replica.hasNoMissingShards();
     if (!refusesReads) {
-      noteProgress(); // The timeout starts with the refusals.
+      restartStallTimeout(); // The timeout starts with the refusals.
     }
     boolean isStalled = refusesReads && stallDeadline.hasPassed(ticker);
     if (isStalled && !readiness.reasons().contains(Unready.UNFILLED)) {
