@@ -12,10 +12,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import network.wcn.adapter.evm.signing.ChainSigner;
 import network.wcn.app.base.command.CommandShell;
-import network.wcn.app.node.shell.NodeCommand;
+import network.wcn.app.oracle.shell.OracleCommand;
 import network.wcn.app.rewards.OracleClient;
 import network.wcn.domain.incentive.Epoch;
 import network.wcn.domain.incentive.OperatorUptime;
@@ -158,10 +157,14 @@ class RewardEpochIT {
     Map<String, String> variables =
         new ServerCommand(network.devnet().network().directory(), network.file())
             .environment(ServerName.ORACLE);
-    return CommandRun.of(
-        _ -> CommandShell.of(new NodeCommand(variables)),
-        "",
-        Stream.concat(Stream.of("oracle"), Stream.of(words)).toArray(String[]::new));
+    OracleCommand command =
+        new OracleCommand() {
+          @Override
+          protected Map<String, String> variables() {
+            return variables;
+          }
+        };
+    return CommandRun.of(_ -> CommandShell.of(command), "", words);
   }
 
   private static String nodePage(TestDevnet network, String path) {
