@@ -106,9 +106,7 @@ public final class Mistakes {
     SimulatedDirectory snapshot = operator.database.snapshot();
     stopAndWork(secondHalf);
     replaceDirectory(snapshot);
-    // The second half gets no chance to catch up from the first.
-    secondHalf.forEach(other -> world.operator(other).database.restart());
-    workWithout(firstHalf);
+    workWithSecondHalf();
   }
 
   /**
@@ -117,7 +115,12 @@ public final class Mistakes {
    */
   private void goBackToSnapshotAndRestartAll() {
     SimulatedDirectory snapshot = operator.database.snapshot();
-    workWithout(secondHalf);
+    stopAndWork(secondHalf);
+    // The second half stores the heartbeats that its nodes have seen, but none of the writes.
+    // Without those, it could not tell the snapshot from the latest state.
+    operator.database.crash();
+    firstHalf.forEach(other -> world.operator(other).database.crash());
+    restart(secondHalf);
     world.nodes().forEach(SimulatedNode::crash);
     world.operators.forEach(each -> each.database.crash());
     operator.database.restartOn(snapshot);
@@ -186,11 +189,11 @@ public final class Mistakes {
     }
     advanceTime.accept(PAUSE_NANOS);
     requireVoteOf(lender);
-    workWithout(secondHalf);
+    stopAndWork(secondHalf);
     world.chain.listNodes(slot, slot);
     advanceTime.accept(PAUSE_NANOS);
     operator.nodes.forEach(SimulatedNode::restart);
-    workWithout(firstHalf);
+    workWithSecondHalf();
   }
 
   private void requireVoteOf(int lender) {
@@ -212,8 +215,18 @@ public final class Mistakes {
     }
   }
 
+  /** Starts the second half as the first stops, so that it gets no chance to catch up. */
+  private void workWithSecondHalf() {
+    secondHalf.forEach(other -> world.operator(other).database.restart());
+    workWithout(firstHalf);
+  }
+
   private void workWithout(List<Integer> stopped) {
     stopAndWork(stopped);
+    restart(stopped);
+  }
+
+  private void restart(List<Integer> stopped) {
     stopped.forEach(other -> world.operator(other).database.restart());
     // Wait for their nodes to repeat the ownership checks.
     advanceTime.accept(2 * DatabaseInstance.CHECK_INTERVAL_MILLIS * World.MILLI);
