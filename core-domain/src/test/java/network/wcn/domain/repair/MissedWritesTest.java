@@ -72,6 +72,26 @@ class MissedWritesTest {
   }
 
   @Test
+  void aRestartedReplicaGetsNoLeaseBeforeItHasComparedItsRecords() {
+    c.restart();
+    c.stepsPerSecond = 0;
+    network.passSeconds(3);
+
+    assertThat(c.agreedAt).isPresent();
+    assertThat(CaughtUpLease.of(c.gc.status(), c.driver.neighbours(), c.agreedAt)).isEmpty();
+  }
+
+  @Test
+  void aReplicaDoesNotVouchForAWriteThatItCouldNotStore() {
+    long missedAt = network.now;
+    missUntold(key(1));
+    c.health = DatabaseGc.Health.DISK_FULL;
+    network.passDays(2);
+
+    assertThat(c.gc.status().history().peer(0).fetchedSeconds()).isLessThanOrEqualTo(missedAt);
+  }
+
+  @Test
   void peersThatHaveCompletedAnotherMigrationReportButDoNotAgree() {
     List.of(a, b).forEach(member -> member.primaryVersion++);
     miss(key(1));

@@ -114,6 +114,15 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
+  void aWriteThatOneOfThreeReplicasHasCommittedIsUnknown() {
+    replicas.replicaCount = 3;
+    replicas.isLost = ask -> ask.replica() == 2 || ask.request() instanceof ReplicaRequest.Commit;
+
+    assertTrue(replicas.refusalOf(take(1)).hasUnknownOutcome());
+    assertEquals(1, holders("by 1"));
+  }
+
+  @Test
   void aReplicaThatHasLostItsDataHasNoVote() {
     replicas.stop(3, 4);
     assertEquals(Outcome.APPLIED, outcomeOf(1));
