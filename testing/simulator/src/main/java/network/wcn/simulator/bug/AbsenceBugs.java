@@ -11,13 +11,13 @@ final class AbsenceBugs {
       List.of(
           bug(
               "tombstonesArePurgedByTheClock",
-              0,
+              4,
               "RepairHistory",
               "Peer::settledSeconds",
               "peer -> nowUnixSeconds"),
           bug(
               "repairSkipsMissedWrites",
-              0,
+              3,
               "RepairSession",
               "missed.add(new RepairReply.Row(key, record))",
               "{}"),
@@ -28,7 +28,7 @@ final class AbsenceBugs {
                   "releases.isNative()",
                   "false")
               .under(Hazard.UNANSWERED_REPAIRS),
-          bug("tombstonesAreKeptForEver", 0, "RepairHistory", "Peer::settledSeconds", "peer -> 0"));
+          bug("tombstonesAreKeptForEver", 1, "RepairHistory", "Peer::settledSeconds", "peer -> 0"));
 
   private AbsenceBugs() {}
 

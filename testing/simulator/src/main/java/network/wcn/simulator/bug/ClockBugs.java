@@ -16,7 +16,7 @@ final class ClockBugs {
               "if (header.version().unixSeconds() > nowUnixSeconds + 360) { return Verdict.REMOVE; } if (expires(header)) {"),
           bug(
               "ignoredWritesAreAcknowledged",
-              0,
+              1,
               "FutureVersions",
               "return isFuture",
               "return false && isFuture"),
@@ -28,25 +28,25 @@ final class ClockBugs {
               "!isFarAhead(bound.get(), nowUnixSeconds)"),
           bug(
               "smallCorrectionsGoUnnoticed",
-              0,
+              1,
               "FutureVersions",
               "latestUnixSeconds > nowUnixSeconds + SKEW_SECONDS",
               "false"),
           bug(
               "aRetryOverwritesALaterWrite",
-              0,
+              1,
               "Overwrite",
               "other.id().equals(id) || isReplacedBy(other.id(), now)",
               "false"),
           bug(
               "futureRequestsStayInTheLog",
-              0,
+              1,
               "KeyLog",
-              "!FutureVersions.isFarAhead(each.id.time(), now)",
-              "true"),
+              "FutureVersions.isFarAhead(horizon, now)",
+              "false"),
           bug(
               "aSecondClockCorrectionSuppressesWrites",
-              0,
+              28,
               "Overwrite",
               "!FutureVersions.isAhead(other.time(), nowUnixSeconds)",
               "true"));

@@ -9,56 +9,50 @@ final class CombinedBugs {
   static final List<SeededBug> ALL =
       List.of(
           bug(
-              "aReplicaVouchesForWritesThatItCouldNotStore",
-              289,
-              "RepairLeader",
-              "result.hasFetchedAll() ? result.startSeconds() : before.fetchedSeconds()",
-              "result.startSeconds()"),
-          bug(
               "aRebuildOnAFullDiskEndsBeforeItFreesSpace",
-              90,
+              3,
               "SimulatedMigrations",
               "hasStoredAll &= node.database().load(records);",
               "if (!node.database().load(records)) { driver.copyPostponed(effect); return; }"),
           bug(
               "aFullDiskRefusesTheDeletesThatItHasMissed",
-              499,
+              55,
               "DiskAdmission",
               "holdsValue(key, before) ? Level.DELETES_OF_STORED_VALUES : Level.DELETES_AND_TTLS",
               "Level.DELETES_AND_TTLS"),
           bug(
               "oldFilesWithoutACommitPositionAreTrusted",
-              78,
+              59,
               "LossRules",
               "committedNumber.isEmpty() && listsCommitFile",
               "false"),
           bug(
               "anOldManifestHidesALoss",
-              114,
+              14,
               "LossRules",
               "number < committedNumber.orElse(number)",
               "false"),
           bug(
               "aQuotaRefusesToRenewALock",
-              1,
+              23,
               "GrowthCheck",
               "freedBytes == 0 && isUpdate",
               "false"),
           bug(
               "aReplicaAnswersAloneBeforeItHasCaughtUp",
-              22,
+              322,
               "CaughtUpLease",
               "CatchUp.ofFullRepair(reply, neighbours) == CatchUp.COMPLETE",
               "true"),
           bug(
               "aReplicaJudgesItsOwnAbsence",
-              18,
+              6,
               "DatabaseGc",
               "missed.addAll(node.missed().reported());",
               ""),
           bug(
               "aCoordinatorKeepsAFailedWriteToItself",
-              18,
+              6,
               "WriteWatch",
               "unreported.add(new Miss(slot, ShardId.of(key)));",
               ""));

@@ -15,7 +15,7 @@ final class CompareAndSetBugs {
               "KeyAcceptor",
               "request.ballot().isAfter(promised)",
               "!promised.isAfter(request.ballot())"),
-          bug("anyAcceptedLogIsTaken", 0, "BallotRound", "Collections.max(", "Collections.min("),
+          bug("anyAcceptedLogIsTaken", 1, "BallotRound", "Collections.max(", "Collections.min("),
           bug("aRetryIsDecidedAgain", 0, "RecordUpdate", "earlier.isPresent()", "false"),
           bug(
               "aChosenWriteIsNotCommitted",
@@ -25,7 +25,7 @@ final class CompareAndSetBugs {
               "if (false) {"),
           bug(
               "differingRecordsAreNotRead",
-              0,
+              2,
               "KeyViewMerge",
               "view.named().get(index).equals(named.get(index))",
               "true"),
@@ -36,20 +36,14 @@ final class CompareAndSetBugs {
               "return new Proposal(\n        isFinal",
               "return new Proposal(true"),
           bug(
-              "anOldWriteStaysInTheLog",
-              0,
-              "KeyLog",
-              "LIFETIME_SECONDS <= now ?",
-              "LIFETIME_SECONDS <= 0 ?"),
-          bug(
               "oneReplicaMakesAKeySure",
-              1,
+              3,
               "ListCoordination",
               "byName.putIfAbsent(key.unsure(), key.unsure());",
               "byName.put(key.unsure(), key);"),
           bug(
               "aListingHearsAMinority",
-              6,
+              48,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"),

@@ -8,7 +8,7 @@ import network.wcn.simulator.world.World;
 final class HighestVersionBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("aRestartedDatabaseTrustsUnscannedShards", 6, "scanned.get(shard.index())", "true"),
+          bug("aRestartedDatabaseTrustsUnscannedShards", 7, "scanned.get(shard.index())", "true"),
           bug(
               "aLateWriteLowersTheHighestVersion",
               0,
@@ -21,7 +21,7 @@ final class HighestVersionBugs {
               "highest -> !highest.isAfter(incoming.payloadVersion())"),
           bug(
               "aTtlChangeSkipsTheMerge",
-              0,
+              384,
               "incoming.payloadVersion()::isAfter",
               "incoming.version()::isAfter"));
 

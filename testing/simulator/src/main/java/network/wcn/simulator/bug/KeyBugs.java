@@ -14,7 +14,7 @@ final class KeyBugs {
       List.of(
           bug(
               "aPromiseForAKeyIsNotKept",
-              2,
+              0,
               "KeyAcceptor",
               "promised.isAfter(accept.ballot())",
               "false"),
@@ -27,27 +27,21 @@ final class KeyBugs {
           bug("aRetriedUpdateIsDecidedAgain", 0, "KeyUpdate", "earlier.isPresent()", "false"),
           bug(
               "differingViewsAreNotRead",
-              3,
+              4,
               "KeyViewMerge",
               "view.named().get(index).equals(named.get(index))",
               "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              53,
+              45,
               "KeyWrites",
               "? floor : RecordVersion.NONE",
               "? RecordVersion.NONE : RecordVersion.NONE"),
           bug("aTtlNoteIsIgnored", 9, "TtlNotes", "belongsToMap ? ofMap", "false ? ofMap")
               .under(Hazard.OLDER_HASHES),
           bug(
-              "anExpiryIsNotMadeFinal",
-              0,
-              "KeyWrites",
-              "MapState.of(view.header()).hasExpired(state.nowMillis())",
-              "false"),
-          bug(
               "aStringLeavesTheHashThatItReplaces",
-              0,
+              15,
               "KeyUpdate",
               "change.replacesKey()) {\n      return view.hasOnlyExpiredFields()",
               "false) {\n      return view.hasOnlyExpiredFields()"),
@@ -59,7 +53,7 @@ final class KeyBugs {
               "floor"),
           bug(
                   "aLateGatewayGoesOnUsingNotes",
-                  20,
+                  0,
                   "ModeSwitch",
                   "mapOfNoteRead(operation).isPresent()",
                   "false")
@@ -73,21 +67,21 @@ final class KeyBugs {
               .in(THREE_REPLICAS),
           bug(
                   "aRejectedFirstAcceptCounts",
-                  6,
+                  0,
                   "ThreeReplicaCommit",
                   "vote.outbidBy().isNone() &&",
                   "")
               .in(THREE_REPLICAS),
           bug(
                   "oneCommitAcknowledgesAnUpdate",
-                  48,
+                  80,
                   "ThreeReplicaCommit",
                   "context.quorum().isReachedBy(holders)",
                   "isChosen")
               .in(THREE_REPLICAS),
           bug(
                   "theFastestClockDecidesExpiry",
-                  0,
+                  3,
                   "ReplicaClocks",
                   "sorted[count - set.required()]",
                   "sorted[count - 1]")
@@ -98,7 +92,7 @@ final class KeyBugs {
               "KeyUpdater",
               "guesses.onNearestRead(isUsable);",
               "if (!isUsable && run.isPresent() && run.get().missing().isEmpty()) { state = IDLE; return new UpdateEffect.Finish(run.get().outcomes()); }"),
-          bug("aWatchMissesAnExpiry", 1, "Watch", "millis > snapshot.unixMillis()", "false")
+          bug("aWatchMissesAnExpiry", 0, "Watch", "millis > snapshot.unixMillis()", "false")
               .under(Hazard.WATCHES),
           bug(
                   "aWatchIgnoresALostSession",

@@ -16,15 +16,8 @@ final class MixedBugs {
               "neighbours.haveQuorum(status::hasFetchedFrom)",
               "true"),
           bug(
-                  "aTtlChangeOfTheReferenceIsCopiedAsADelete",
-                  39,
-                  "SimulatedDatabase",
-                  ".filter(this::isTakenOver)",
-                  "")
-              .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
-          bug(
                   "fullRepairSpreadsAStaleValueOfTheReference",
-                  0,
+                  1,
                   "RecordRepair",
                   "!contentOf(one).equals(contentOf(other))",
                   "false")

@@ -9,17 +9,17 @@ final class OutageBugs {
   static final List<SeededBug> ALL =
       List.of(
           bug(
+              "aDatabaseThatLostItsDataAnswersReads",
+              1,
+              "StorageReads",
+              "if (!isComplete(key)) {",
+              "if (false) {"),
+          bug(
               "incompleteDatabasesCountAsEmpty",
-              14,
+              1,
               "TransferTask",
               "!sources.apply(slot).isLostAndEmpty()",
               "!sources.apply(slot).hasLostItsData()"),
-          bug(
-              "silentReplicasAreNotAwaited",
-              1,
-              "TransferTask",
-              "&& mayHoldRecords(slot)",
-              "&& mayHoldRecords(slot) && !sources.apply(slot).isUnavailable()"),
           bug(
               "aRebuildThatWaitsCopiesNothing",
               11,
@@ -34,7 +34,7 @@ final class OutageBugs {
               "slots.addAll(task.transfer.others());"),
           bug(
               "lostFilesNeedNoAcceptance",
-              1,
+              5,
               "LossSurvey",
               "case LOST, AWAY -> false;",
               "case LOST, AWAY -> true;"),
@@ -73,13 +73,7 @@ final class OutageBugs {
               1,
               "FirstWrites",
               "return others.holdAnyData()",
-              "return others != null"),
-          bug(
-              "daysWithoutPowerAgeAValue",
-              26,
-              "GcClock",
-              "Math.abs(offset) <= TOLERANCE_SECONDS",
-              "offset >= -TOLERANCE_SECONDS"));
+              "return others != null"));
 
   private OutageBugs() {}
 

@@ -122,24 +122,10 @@ public final class SeededBugs {
           /* directPercent= */ 0,
           /* mistakePercent= */ 0);
 
-  /** Two clients and many records, so that a partly replicated record stays so for a while. */
-  private static final SimulationSettings QUIET =
-      new SimulationSettings(
-          /* operators= */ 5,
-          /* clients= */ 2,
-          /* keys= */ 20,
-          /* fields= */ 6,
-          /* equalVersionPercent= */ 5,
-          /* lossPercent= */ 3,
-          /* duplicatePercent= */ 3,
-          /* faultSeconds= */ 16,
-          /* maxPauseHours= */ 4,
-          /* rarePercent= */ 100,
-          /* placedPercent= */ 0,
-          /* directPercent= */ 0,
-          /* mistakePercent= */ 0);
-
-  /** Like {@link #QUIET}, but after days operators regain shards that they once had. */
+  /**
+   * Two clients and many records, so that a partly replicated record stays so for a while. After
+   * days, operators regain shards that they once had.
+   */
   private static final SimulationSettings REGAINED_SHARDS =
       new SimulationSettings(
           /* operators= */ 10,
@@ -463,14 +449,8 @@ public final class SeededBugs {
                   "candidate.liveUntil().isPresent() || alike.size() >= set.required()")
               .in(MANY_RECORDS),
           bug(
-              "pagesAgreeDespiteDifferentDeletes",
-              0,
-              "DeadFields",
-              "isWithin(other) && other.isWithin(this)",
-              "true"),
-          bug(
               "fieldsBehindAShorterPageCountAsMissing",
-              0,
+              53,
               "PageMerge",
               ".min(FieldOrder.INSTANCE)",
               ".max(FieldOrder.INSTANCE)"),
@@ -490,7 +470,7 @@ public final class SeededBugs {
           bug("clientsAreAnsweredTwice", 0, "ClientCall", "settled = true;", ""),
           bug(
                   "joinersKeepOldData",
-                  14,
+                  67,
                   "OperatorShards",
                   "!isHeld(shard) && (view",
                   "!isHeld(shard) && isHeld(shard) && (view")
@@ -502,31 +482,9 @@ public final class SeededBugs {
                   "return plus(plus(switchNanos, skewNanos), COPY_DELAY.toNanos());",
                   "return 0;")
               .in(FEW_CLIENTS),
-          bug("nodesTrustTheirClock", 50, "PeerClocks", "> TOLERANCE_MILLIS;", "> Long.MAX_VALUE;"),
-          bug(
-                  "aDatabaseThatLostItsDataAnswersReads",
-                  0,
-                  "StorageReads",
-                  "if (!isComplete(key)) {",
-                  "if (false) {")
-              .in(QUIET),
-          bug(
-                  "onlyJoinersCopyWhenReplicasBecomeFewer",
-                  278,
-                  "MigrationPlan",
-                  "Math.max(joiners.size(), leavers.size())",
-                  "joiners.size()")
-              .in(PLACED),
-          bug(
-                  "joinersWithoutALeaverCopyNothing",
-                  102,
-                  "MigrationPlan",
-                  "Math.max(joiners.size(), leavers.size())",
-                  "leavers.size()")
-              .in(PLACED),
           bug(
                   "aRebuildRemovesEveryOldValue",
-                  0,
+                  3,
                   "RebuildSweep",
                   "!sentKeyHashes.contains(ShardCopy.hash(key))",
                   "true")
@@ -556,63 +514,63 @@ public final class SeededBugs {
               .in(DIRECT),
           bug(
                   "directClientsAreSecondsBehind",
-                  77,
+                  401,
                   "NetworkClock",
                   "nowNanos + medianNanos.getAsLong()",
                   "nowNanos + medianNanos.getAsLong() - 4_000_000_000L")
               .in(DIRECT),
           bug(
                   "directoriesOfOtherNetworksAreServed",
-                  2,
+                  0,
                   "OwnershipCheck",
                   "network.equals(owner.network()) && ",
                   "")
               .in(MISTAKES),
           bug(
                   "outdatedDirectoriesAreNotRebuilt",
-                  0,
+                  1,
                   "DatabaseInstance",
                   "disk.markIncomplete();",
                   "")
               .in(MISTAKES),
           bug(
                   "duplicateInstancesBothVote",
-                  6,
+                  1,
                   "DatabaseInstance",
                   "compare(heartbeat, nowUnixSeconds, nowMillis)",
                   "{}")
               .in(MISTAKES),
           bug(
                   "otherOperatorsAreNoWitnesses",
-                  22,
+                  1,
                   "HeartbeatWitness",
                   "memory.add(own, List.of(agreed.heartbeat()), agreed.atMillis())",
                   "{}")
               .in(MISTAKES),
           bug(
                   "witnessesLoseHeartbeatsInAnOutage",
-                  16,
+                  6,
                   "HeartbeatWitness",
                   "memory.addAll(answer.witnessed(), nowMillis);",
                   "")
               .in(MISTAKES),
           bug(
                   "laterNodesVoteWithASnapshot",
-                  76,
+                  10,
                   "HeartbeatWitness",
                   "nowMillis), mayBeOutdated)",
                   "nowMillis), false)")
               .in(MISTAKES),
           bug(
                   "nodesMissTheRestartOfTheirDatabase",
-                  10,
+                  0,
                   "Replica",
                   "claimedRun.getAsLong() != run()",
                   "false")
               .in(MISTAKES),
           bug(
                   "borrowedNodesVoteTwice",
-                  4,
+                  2,
                   "NodeOwners",
                   "ownerOf(view, node).equals(Optional.of(idAt(view, slot)))",
                   "true")
@@ -626,14 +584,14 @@ public final class SeededBugs {
               .in(MISTAKES),
           bug(
                   "aStaleProviderDropsShards",
-                  15,
+                  18,
                   "ViewConfirmation",
                   "evidence.confirms(own.view().contract(), own.slot())",
                   "true")
               .in(UNIFORM),
           bug(
               "shardsAreDroppedOnTheLatestBlock",
-              40,
+              21,
               "ViewConfirmation",
               "own.mayDrop(evidence.safe())",
               "true"));

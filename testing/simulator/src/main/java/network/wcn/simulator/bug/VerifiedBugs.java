@@ -10,7 +10,7 @@ import network.wcn.simulator.world.World;
 final class VerifiedBugs {
   static final List<SeededBug> ALL =
       List.of(
-          bug("threeAreAQuorumBesideALiar", 4, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
+          bug("threeAreAQuorumBesideALiar", 3, "ReplicaTally", "QUORUM = 4;", "QUORUM = 3;"),
           bug(
               "clientsCheckNoSignature",
               1,
@@ -51,7 +51,7 @@ final class VerifiedBugs {
               "operation.key(), nowUnixNanos).primary();"),
           bug(
               "aJoinerBelievesOneSource",
-              116,
+              189,
               "ShardTransfer",
               "purpose, majority() - 1,",
               "purpose, 0,"),
@@ -89,25 +89,25 @@ final class VerifiedBugs {
               "false"),
           bug(
               "twoVotesTellTheView",
-              0,
+              4,
               "ViewVote",
               "Math.max(MIN_VOTES, voters / 2 + 1)",
               "MIN_VOTES"),
           bug(
               "aMigrationToThreeReplicasIsServed",
-              2,
+              0,
               "VerifiedCoordination",
               "running.target().layout().replicas() == ReplicaSet.MAX_SIZE",
               "true"),
           bug(
               "pagesHaveNoSizeLimit",
-              3,
+              10,
               "ReadResult",
               "pageBytes > PageLimits.DEFAULT.maxBytes()",
               "false"),
           bug(
               "noWriteBackTimer",
-              9,
+              8,
               "VerifiedCoordination",
               "replicas.emit(new CoordinatorEffect.WakeAfter(0, WRITE_BACK_DELAY));",
               ""));
