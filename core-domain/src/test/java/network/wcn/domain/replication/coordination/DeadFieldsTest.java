@@ -129,6 +129,21 @@ class DeadFieldsTest {
   }
 
   @Test
+  void staleFieldsThatFillTheirReplicasPagesHideNoFieldBehindThem() {
+    for (int stale : List.of(0, 1, 2)) {
+      String prefix = List.of("a", "b", "c").get(stale);
+      storeRun(prefix, 20, value("v", 1), stale);
+      storeRun(prefix, 20, StoredRecord.tombstone(version(2)), (stale + 1) % 3, 3, 4);
+    }
+    storeRun("m", 1, value("v", 1), 0, 1, 2);
+    storeRun("z", 20, value("v", 1), ALL);
+
+    MapPage page = ((Answer.Page) group.run(SCAN)).page();
+
+    assertEquals("m0000", page.entries().getFirst().field().toUtf8());
+  }
+
+  @Test
   void replicasAgreeAlthoughOnlySomeHaveRemovedATombstone() {
     group.replicas.gcHorizonSeconds = ReplicaGroup.NOW;
     storeRun("d", 1, StoredRecord.tombstone(ReplicaGroup.twoDaysOld("").header().version()), 0);

@@ -448,12 +448,6 @@ public final class SeededBugs {
                   "alike.size() >= set.required()",
                   "candidate.liveUntil().isPresent() || alike.size() >= set.required()")
               .in(MANY_RECORDS),
-          bug(
-              "fieldsBehindAShorterPageCountAsMissing",
-              53,
-              "PageMerge",
-              ".min(FieldOrder.INSTANCE)",
-              ".max(FieldOrder.INSTANCE)"),
           bug("aMergedPageIsTooLong", 0, "MergedFields", "count > maxCount || ", ""),
           bug(
               "replicasOfTheReferenceAreNotRepaired",
