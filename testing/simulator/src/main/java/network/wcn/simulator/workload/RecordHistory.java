@@ -69,11 +69,17 @@ final class RecordHistory {
     knownStates.add(known.orElseThrow());
   }
 
-  /** Records an acknowledged TTL change, which has found {@code floor} or a later live state. */
+  /**
+   * Records an acknowledged TTL change, which has found {@code floor} or a later live state. A
+   * value that has won a tie by its expiration may rank below {@code floor} once both are changed.
+   */
   void acknowledgeTtlChange(RecordHeader change, StoredRecord floor) {
-    changed(floor, change)
-        .filter(state -> change.version().isAfter(floor.header().version()))
-        .ifPresent(this::acknowledge);
+    if (change.version().isAfter(floor.header().version())) {
+      statesFrom(Optional.of(floor))
+          .flatMap(state -> changed(state, change).stream())
+          .min(RANK)
+          .ifPresent(this::acknowledge);
+    }
   }
 
   /** Resets {@link #known} to the latest known state that one of {@code stored} includes. */
