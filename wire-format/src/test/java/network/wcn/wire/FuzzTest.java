@@ -33,6 +33,7 @@ import network.wcn.domain.identity.Namespace;
 import network.wcn.domain.identity.OperatorId;
 import network.wcn.domain.keyspace.ShardSet;
 import network.wcn.domain.membership.ClusterOperator;
+import network.wcn.domain.membership.ContractMigration;
 import network.wcn.domain.membership.ContractSettings;
 import network.wcn.domain.membership.ContractView;
 import network.wcn.domain.membership.DataMark;
@@ -129,7 +130,21 @@ class FuzzTest {
 
   /** The encoder omits the abort time of an earlier migration, which the decoder accepts. */
   private static ApiResult<ContractView> viewWithoutEarlierAbort(Bytes json) {
-    return ClusterJson.VIEW.decode(ClusterJson.VIEW.encode(ClusterJson.VIEW.decode(json)));
+    ApiResult<ContractView> decoded = ClusterJson.VIEW.decode(json);
+    if (decoded instanceof ApiResult.Ok(ContractView view) && !view.migration().isAborted()) {
+      ContractMigration latest = view.migration();
+      return new ApiResult.Ok<>(
+          new ContractView(
+              view.owner(),
+              view.settings(),
+              view.operatorSlots(),
+              view.keyspaces(),
+              view.keyspaceVersion(),
+              new ContractMigration(latest.id(), latest.startedAt(), 0, latest.pulling()),
+              view.maintenance(),
+              view.version()));
+    }
+    return decoded;
   }
 
   private List<Fuzzed> decoders() {
