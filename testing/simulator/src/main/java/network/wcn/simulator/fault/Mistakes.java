@@ -117,10 +117,10 @@ public final class Mistakes {
     SimulatedDirectory snapshot = operator.database.snapshot();
     stopAndWork(secondHalf);
     // The second half stores the heartbeats that its nodes have seen, but none of the writes.
-    // Without those, it could not tell the snapshot from the latest state.
+    // It needs the heartbeats to tell the snapshot from the latest state.
     operator.database.crash();
     firstHalf.forEach(other -> world.operator(other).database.crash());
-    restart(secondHalf);
+    restartAndWait(secondHalf);
     world.nodes().forEach(SimulatedNode::crash);
     world.operators.forEach(each -> each.database.crash());
     operator.database.restartOn(snapshot);
@@ -223,10 +223,10 @@ public final class Mistakes {
 
   private void workWithout(List<Integer> stopped) {
     stopAndWork(stopped);
-    restart(stopped);
+    restartAndWait(stopped);
   }
 
-  private void restart(List<Integer> stopped) {
+  private void restartAndWait(List<Integer> stopped) {
     stopped.forEach(other -> world.operator(other).database.restart());
     // Wait for their nodes to repeat the ownership checks.
     advanceTime.accept(2 * DatabaseInstance.CHECK_INTERVAL_MILLIS * World.MILLI);
