@@ -4,6 +4,9 @@ import java.util.HashSet;
 import java.util.Set;
 import network.wcn.domain.atomic.log.KeyLog;
 import network.wcn.domain.operation.Refusal;
+import network.wcn.domain.record.PayloadKind;
+import network.wcn.domain.record.RecordKey;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.ReplicaReply;
 import network.wcn.domain.replication.ReplicaRequest;
 import network.wcn.domain.replication.coordination.Coordination;
@@ -14,6 +17,9 @@ import network.wcn.domain.replication.coordination.WriteCoordination;
 /**
  * Sends a chosen log to all replicas, and succeeds once a quorum has stored its writes. Replicas of
  * the reference get those as plain writes, which do not count.
+ *
+ * <p>The reference gets no value of an earlier step, because it may have dropped the tombstone of a
+ * later delete. Reads repair it instead.
  */
 final class CommitRound extends Coordination {
   private static final int COMMITS = 0;
@@ -21,14 +27,20 @@ final class CommitRound extends Coordination {
 
   private final ReplicaRequest.Commit commit;
   private final KeyLog log;
+  private final boolean isEarlierStep;
   private final Set<Integer> holders = new HashSet<>();
   private Refusal refusal =
       Refusal.network("the record could not be written to a majority of its replicas");
 
-  CommitRound(ReplicaRequest.Commit commit, KeyLog log, CoordinationContext context) {
+  CommitRound(
+      ReplicaRequest.Commit commit,
+      KeyLog log,
+      boolean isEarlierStep,
+      CoordinationContext context) {
     super(context);
     this.commit = commit;
     this.log = log;
+    this.isEarlierStep = isEarlierStep;
   }
 
   @Override
@@ -44,9 +56,7 @@ final class CommitRound extends Coordination {
     if (reply.isStored()) {
       holders.add(call.replica());
     } else if (reply.answer().isPresent() && !context.isNative()) {
-      log.writes()
-          .forEach((key, write) ->
-              calls.ask(call.replica(), PLAIN_WRITES, new ReplicaRequest.Repair(key, write)));
+      log.writes().forEach((key, write) -> writePlainly(call.replica(), key, write));
     } else if (reply.isRefused(Refusal.Kind.LACKS_VALUE)) {
       refusal = Refusal.Kind.LACKS_VALUE.refusal();
     } else if (reply.isRefused(Refusal.Kind.DISK_FULL)
@@ -57,6 +67,12 @@ final class CommitRound extends Coordination {
       calls.answer(WriteCoordination.DONE);
     } else if (calls.outstanding(COMMITS) == 0) {
       refuse(refusal);
+    }
+  }
+
+  private void writePlainly(int replica, RecordKey key, StoredRecord write) {
+    if (!isEarlierStep || write.header().kind() == PayloadKind.TOMBSTONE) {
+      calls.ask(replica, PLAIN_WRITES, new ReplicaRequest.Repair(key, write));
     }
   }
 

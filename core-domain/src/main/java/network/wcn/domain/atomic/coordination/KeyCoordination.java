@@ -227,7 +227,7 @@ public final class KeyCoordination extends Proposer {
                 && votes.promises().values().stream()
                     .allMatch(promise -> promise.status().holds() == LogStatus.Holds.ALL));
     if (!isCommitted) {
-      acceptAndCommit(log, votes, this::prepareAgain);
+      acceptAndCommit(log, /* isEarlierStep= */ true, votes, this::prepareAgain);
     } else if (needsTurn()) {
       claimTurn(log, votes);
     } else if (log.writes().isEmpty() && !haveAllTheLog && !highestBallot.equals(seenBallot)) {
@@ -275,6 +275,7 @@ public final class KeyCoordination extends Proposer {
     ownTurn = Optional.of(turn);
     acceptAndCommit(
         log.withoutWrites().withTurn(turn.claim(log.turn())),
+        /* isEarlierStep= */ false,
         votes,
         () -> {
           slowBallots = 0;
@@ -366,6 +367,7 @@ public final class KeyCoordination extends Proposer {
             .orElse(Duration.ZERO))) {
       acceptAndCommit(
           proposal.log(),
+          /* isEarlierStep= */ false,
           votes,
           () -> proposal.response().ifPresentOrElse(calls::answer, this::runAgain));
     }
@@ -379,7 +381,8 @@ public final class KeyCoordination extends Proposer {
   }
 
   /** Has a quorum accept {@code log} and commit its writes, and then runs {@code whenDone}. */
-  private void acceptAndCommit(KeyLog log, BallotRound votes, Runnable whenDone) {
+  private void acceptAndCommit(
+      KeyLog log, boolean isEarlierStep, BallotRound votes, Runnable whenDone) {
     Set<Integer> promisers = votes.promises().keySet();
     var accept = new ReplicaRequest.Accept(selection.key(), ballot(), KeyLogFormat.encode(log));
     Runnable whenStored =
@@ -389,7 +392,7 @@ public final class KeyCoordination extends Proposer {
           whenDone.run();
         };
     Runnable acceptThenCommit =
-        () -> propose(accept, promisers, () -> commit(accept, log, whenStored));
+        () -> propose(accept, promisers, () -> commit(accept, log, isEarlierStep, whenStored));
     if (log.writes().isEmpty()) {
       propose(accept, promisers, whenDone);
     } else if (isForClient() && ThreeReplicaCommit.appliesTo(context, promisers)) {
@@ -399,11 +402,15 @@ public final class KeyCoordination extends Proposer {
     }
   }
 
-  private void commit(ReplicaRequest.Accept chosen, KeyLog log, Runnable whenStored) {
+  private void commit(
+      ReplicaRequest.Accept chosen, KeyLog log, boolean isEarlierStep, Runnable whenStored) {
     awaitSteps();
     nested.begin(
         new CommitRound(
-            new ReplicaRequest.Commit(chosen.key(), chosen.ballot(), chosen.log()), log, context),
+            new ReplicaRequest.Commit(chosen.key(), chosen.ballot(), chosen.log()),
+            log,
+            isEarlierStep,
+            context),
         response -> {
           if (!(response instanceof StorageResponse.Refused(Refusal refusal))) {
             whenStored.run();

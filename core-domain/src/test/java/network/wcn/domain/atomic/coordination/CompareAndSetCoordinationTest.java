@@ -193,6 +193,21 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
+  void aStepThatIsCommittedAgainDoesNotBringADeletedValueBackToTheReference() {
+    replicas.useCompatibleMode(0, 1);
+    Expiration inAnHour = new Expiration(VotingReplicas.NOW + 3_600);
+    Operation.Set set =
+        new Operation.Set(LOCK, Bytes.utf8("by 1"), inAnHour, new RecordVersion(MICROS));
+    Answer _ = replicas.answerOf(new Operation.Conditional(set, Condition.ABSENT, 1));
+    assertEquals(5, holders("by 1"));
+    replicas.store(LOCK, StoredRecord.tombstone(new RecordVersion(MICROS + 50)), 3, 4);
+    // The reference has dropped its tombstones, and a joiner has copied from it.
+    IntStream.of(0, 1, 2).forEach(replica -> replicas.stores.get(replica).clear());
+
+    assertEquals(Outcome.APPLIED, outcomeOf(60));
+  }
+
+  @Test
   void theReferenceConfirmsAValueThatTwoSwitchedReplicasHaveMissed() {
     switchThreeOperators();
     replicas.store(LOCK, value("held", 0), 0, 3, 4);

@@ -30,6 +30,12 @@ final class MixedBugs {
                   "")
               .under(Hazard.TTL_CHANGES_BESIDE_REFERENCE),
           bug(
+              "anEarlierStepBringsADeletedValueBackToTheReference",
+              21_003_834,
+              "CommitRound",
+              "!isEarlierStep ||",
+              "true ||"),
+          bug(
               "aShortPageEndsTheMapAtACoordinatorOfTheReference",
               2,
               "StorageReads",
