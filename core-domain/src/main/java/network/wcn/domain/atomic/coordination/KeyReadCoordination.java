@@ -14,13 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 import network.wcn.domain.atomic.log.KeyRead;
 import network.wcn.domain.atomic.log.KeyTime;
+import network.wcn.domain.map.MapHeader;
 import network.wcn.domain.operation.KeySelection;
 import network.wcn.domain.operation.Operation;
 import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.quorum.ReadPlan;
 import network.wcn.domain.record.RecordVersion;
+import network.wcn.domain.record.StoredRecord;
 import network.wcn.domain.replication.KeyView;
 import network.wcn.domain.replication.LogStatus;
+import network.wcn.domain.replication.MapSummary;
 import network.wcn.domain.replication.ReplicaClocks;
 import network.wcn.domain.replication.ReplicaMetadata.OfKey;
 import network.wcn.domain.replication.ReplicaReply;
@@ -32,6 +35,7 @@ import network.wcn.domain.replication.coordination.Failures;
 import network.wcn.domain.replication.coordination.MapReadCoordination;
 import network.wcn.domain.replication.coordination.ParentCoordination;
 import network.wcn.domain.replication.coordination.PendingCalls;
+import network.wcn.domain.replication.coordination.RecordRead;
 
 /**
  * Coordinates an atomic read of a key.
@@ -204,10 +208,26 @@ public final class KeyReadCoordination extends ParentCoordination {
     hasLastStep = true;
     MapReadCoordination count =
         MapReadCoordination.ofSummary(selection.key(), time.nowMillis(), context);
+    run(count, unused -> answerIfHeaderIsUnchanged(view, time, count.summary()));
+  }
+
+  /** A summary leaves out the fields that a later header hides, as if they had never existed. */
+  private void answerIfHeaderIsUnchanged(KeyView view, KeyTime time, MapSummary summary) {
+    RecordRead header =
+        RecordRead.ofAllCopies(new Operation.Get(MapHeader.keyOf(selection.key())), context);
     run(
-        count,
-        unused ->
-            calls.answer(time.snapshotOf(view, count.summary().stampOf(view, time.nowMillis()))));
+        header,
+        unused -> {
+          if (versionOf(header.result().record()).isAfter(versionOf(view.header()))) {
+            readUnderBallot();
+          } else {
+            calls.answer(time.snapshotOf(view, summary.stampOf(view, time.nowMillis())));
+          }
+        });
+  }
+
+  private static RecordVersion versionOf(Optional<StoredRecord> record) {
+    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
   }
 
   private void awaitClocks() {
