@@ -71,7 +71,7 @@ class MajorityRead extends RecordRead {
     if (call.round() == REPAIRS) {
       return;
     }
-    Optional<RecordCopy> copy = RecordCopy.of(call.replica(), reply, Detail.FULL, context);
+    Optional<RecordCopy> copy = RecordCopy.of(reply, Detail.FULL, context);
     if (copy.isPresent()) {
       copies.put(call.replica(), copy.get());
     } else if (set.replicas().contains(call.replica())) {

@@ -2,7 +2,6 @@ package network.wcn.domain.verified;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -98,7 +97,7 @@ final class QuorumRead {
 
   private void onReply(int replica, MapPosition from, int count, ReplicaReply reply) {
     awaitedReplicas.remove(replica);
-    Optional<MapPage> page = pageOf(replica, reply).filter(sent -> isValidPage(sent, from, count));
+    Optional<MapPage> page = pageOf(reply).filter(sent -> isValidPage(sent, from, count));
     if (page.isEmpty()) {
       replicas.excludeFailed(replica, reply);
       return;
@@ -113,10 +112,7 @@ final class QuorumRead {
     settle();
   }
 
-  private Optional<MapPage> pageOf(int replica, ReplicaReply reply) {
-    if (replicas.isEmptyJoiner(replica, reply)) {
-      return Optional.of(new MapPage(List.of(), /* hasNext= */ false));
-    }
+  private Optional<MapPage> pageOf(ReplicaReply reply) {
     if (!(reply
         instanceof ReplicaReply.Answered(StorageResponse.Succeeded(Answer answer, var unused)))) {
       return Optional.empty();

@@ -69,14 +69,6 @@ final class ReplicaTally {
     return usable;
   }
 
-  /**
-   * Returns whether {@code replica} joins the shard and has not copied it yet. It counts as one
-   * that holds nothing: the old replica set has the data.
-   */
-  boolean isEmptyJoiner(int replica, ReplicaReply reply) {
-    return !sets.primary().replicas().contains(replica) && reply.isRefused(Refusal.Kind.REFILLING);
-  }
-
   void ask(int replica, ReplicaRequest request, Consumer<ReplicaReply> onReply) {
     pending.put(nextCallId, onReply);
     emit(new CoordinatorEffect.Ask(nextCallId++, replica, request, keyspaceVersion));

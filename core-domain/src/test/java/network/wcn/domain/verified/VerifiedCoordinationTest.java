@@ -361,7 +361,7 @@ class VerifiedCoordinationTest {
   }
 
   @Test
-  void aJoinerThatHasNotCopiedTheShardCountsAsEmpty() {
+  void aJoinerThatHasLostItsDataCountsAsFaulty() {
     store(OWNER.sign(set(KEY, "value", 9, DAY)), 0, 1, 2, 3, 4);
     faulty.put(1, _ -> DOWN);
     faulty.put(
@@ -379,9 +379,7 @@ class VerifiedCoordinationTest {
                 ViewFixture.verifiedInMigration(),
                 NOW * 1_000_000_000));
 
-    assertEquals(
-        StorageResponse.of(new Answer.Expires(Optional.of(new Expiration(NOW - 9 + DAY)))),
-        response);
+    assertInstanceOf(StorageResponse.Refused.class, response);
   }
 
   @Test

@@ -144,9 +144,8 @@ final class BallotRound {
       candidates.remove(replica);
       return new Result.Outbid(vote.outbidBy());
     }
-    // A replica that may have lost its promises must not vote. A joiner is incomplete too,
-    // but has lost nothing: the old replica set's majority supplies the earlier state.
-    if (!vote.isComplete() && quorum.primary().replicas().contains(replica)) {
+    // A replica that may have lost its promises must not vote.
+    if (!vote.isComplete()) {
       return onFailure(replica, new ReplicaReply.Answered(StorageResponse.of(Refusal.refilling())));
     }
     if (request instanceof ReplicaRequest.Prepare && vote.promise().filter(isUsable).isEmpty()) {

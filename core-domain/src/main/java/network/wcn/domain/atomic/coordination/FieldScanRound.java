@@ -49,14 +49,13 @@ final class FieldScanRound {
     if (call.round() != round) {
       return State.RUNNING;
     }
-    if (reply.metadata().orElse(null) instanceof ReplicaMetadata.OfFields answer) {
-      found = found.and(answer);
-      if (found.needsRest() && answer.resumeAfter().isPresent()) {
-        ask(call.replica(), answer.resumeAfter());
-        return State.RUNNING;
-      }
-    } else if (!calls.context().isEmptyJoiner(call.replica(), reply)) {
+    if (!(reply.metadata().orElse(null) instanceof ReplicaMetadata.OfFields answer)) {
       return State.FAILED;
+    }
+    found = found.and(answer);
+    if (found.needsRest() && answer.resumeAfter().isPresent()) {
+      ask(call.replica(), answer.resumeAfter());
+      return State.RUNNING;
     }
     unfinished.remove(call.replica());
     return unfinished.isEmpty() ? State.COMPLETE : State.RUNNING;

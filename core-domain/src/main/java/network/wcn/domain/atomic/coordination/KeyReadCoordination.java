@@ -140,10 +140,8 @@ public final class KeyReadCoordination extends ParentCoordination {
       refuse(Refusal.Kind.KEY_TOO_LARGE.refusal());
       return;
     } else {
-      if (!context.isEmptyJoiner(call.replica(), reply)) {
-        failedReplicas.add(call.replica());
-        failures.add(reply);
-      }
+      failedReplicas.add(call.replica());
+      failures.add(reply);
       askOthers();
     }
     advance();

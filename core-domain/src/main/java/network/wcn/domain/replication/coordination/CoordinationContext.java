@@ -3,11 +3,9 @@ package network.wcn.domain.replication.coordination;
 import java.util.List;
 import network.wcn.domain.keyspace.ShardId;
 import network.wcn.domain.membership.ClusterView;
-import network.wcn.domain.operation.Refusal;
 import network.wcn.domain.quorum.JointQuorum;
 import network.wcn.domain.quorum.Quorum;
 import network.wcn.domain.quorum.ReadPlan;
-import network.wcn.domain.replication.ReplicaReply;
 
 /**
  * What a coordinator needs to know for one operation: quorum, keyspace version and time.
@@ -48,16 +46,6 @@ public record CoordinationContext(
   /** Returns this context for a read that asks all replicas, and so repairs all that lag. */
   public CoordinationContext forRepair() {
     return withPlan(ReadPlan.ofAll(plan.order()));
-  }
-
-  /**
-   * Returns whether {@code replica} is a joiner that refused a read because it has not copied the
-   * shard yet. Such a replica counts as empty, and accepts writes. The same refusal from a replica
-   * of the primary set means that it has lost data, so that replica does not count at all.
-   */
-  public boolean isEmptyJoiner(int replica, ReplicaReply reply) {
-    return reply.isRefused(Refusal.Kind.REFILLING)
-        && !quorum.primary().replicas().contains(replica);
   }
 
   /** Returns the context for a read of another shard, in the same version of the keyspace. */

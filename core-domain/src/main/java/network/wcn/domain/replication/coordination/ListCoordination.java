@@ -2,7 +2,6 @@ package network.wcn.domain.replication.coordination;
 
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -115,15 +114,9 @@ public final class ListCoordination extends Coordination {
       case StorageResponse.Refused(Refusal refusal)
           when refusal.kind() == Refusal.Kind.PAGE_TOO_LARGE ->
           refuse(refusal);
-      case StorageResponse.Refused(Refusal refusal) -> {
-        if (refusal.kind() == Refusal.Kind.REFILLING && !primary.members().contains(replica)) {
-          // A joiner counts as empty, as in any read.
-          pages.put(replica, new Answer.Keys(List.of(), ShardId.COUNT));
-        } else {
+      case StorageResponse.Refused(Refusal refusal) ->
           refusalSuffix =
               refusal.message().map(message -> "; one refused: " + message).orElse(refusalSuffix);
-        }
-      }
     }
   }
 

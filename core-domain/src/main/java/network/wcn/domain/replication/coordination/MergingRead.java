@@ -78,7 +78,7 @@ final class MergingRead extends RecordRead {
       return;
     }
     if (call.round() == READS) {
-      RecordCopy.of(call.replica(), reply, Detail.FULL, context)
+      RecordCopy.of(reply, Detail.FULL, context)
           .ifPresentOrElse(copy -> add(call.replica(), copy), () -> failures.add(reply));
     } else if (!reply.isDone()) {
       unrepaired.add(call.replica());

@@ -112,11 +112,7 @@ final class PageMerge extends ParentCoordination {
       return;
     }
     boolean hadQuorum = quorum.isReachedBy(copies.keySet());
-    Optional<PageCopy> copy =
-        context.isEmptyJoiner(call.replica(), reply)
-            ? Optional.of(
-                new PageCopy(0, Optional.of(new MapPage(List.of(), false)), Optional.empty()))
-            : PageCopy.of(request(), reply).filter(sent -> sent.page().isPresent());
+    Optional<PageCopy> copy = PageCopy.of(request(), reply).filter(sent -> sent.page().isPresent());
     copy.ifPresentOrElse(sent -> copies.put(call.replica(), sent), () -> failures.add(reply));
     Set<Integer> candidates = calls.awaitedReplicas(round);
     boolean isLastReply = candidates.isEmpty();

@@ -36,11 +36,11 @@ public record RecordCopy(
    * Returns the copy in a reply, or empty if the call has failed or the reply contradicts itself.
    */
   public static Optional<RecordCopy> of(
-      int replica, ReplicaReply reply, Detail detail, CoordinationContext context) {
+      ReplicaReply reply, Detail detail, CoordinationContext context) {
     long now = context.nowUnixMillis();
     Answer answer = reply.answer().orElse(null);
     if (!(answer instanceof Answer.Found || answer instanceof Answer.Expires)) {
-      return context.isEmptyJoiner(replica, reply) ? Optional.of(nothing(now)) : Optional.empty();
+      return Optional.empty();
     }
     Optional<LiveRecord> live =
         answer instanceof Answer.Found(var found)

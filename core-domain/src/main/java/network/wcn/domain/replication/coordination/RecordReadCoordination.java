@@ -77,11 +77,7 @@ public final class RecordReadCoordination extends RecordRead {
       return;
     }
     Optional<RecordCopy> copy =
-        RecordCopy.of(
-            call.replica(),
-            reply,
-            call.round() == VALUE_ROUND ? Detail.FULL : Detail.HEADERS,
-            context);
+        RecordCopy.of(reply, call.round() == VALUE_ROUND ? Detail.FULL : Detail.HEADERS, context);
     if (copy.isEmpty()) {
       failures.add(reply);
     } else if (agreesWithAll(copy.get())) {

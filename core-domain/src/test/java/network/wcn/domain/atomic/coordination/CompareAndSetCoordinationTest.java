@@ -134,12 +134,12 @@ class CompareAndSetCoordinationTest {
   }
 
   @Test
-  void duringAMigrationBothSetsVoteAndAJoinerNeedNotHaveCopied() {
+  void duringAMigrationBothSetsVoteExceptForAJoinerThatHasLostItsData() {
     replicas.view = ViewFixture.verifiedInMigration();
     replicas.incomplete.add(5);
-    replicas.stop(3, 4, 5);
-    assertTrue(replicas.refusalOf(take(1)).isNetwork());
     replicas.stop(3, 4);
+    assertTrue(replicas.refusalOf(take(1)).isNetwork());
+    replicas.incomplete.clear();
     assertEquals(Outcome.APPLIED, outcomeOf(2));
   }
 

@@ -4,7 +4,6 @@ import static network.wcn.domain.replication.coordination.ReplicaGroup.field;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.joint;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.single;
 import static network.wcn.domain.replication.coordination.ReplicaGroup.value;
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -73,9 +72,10 @@ class FailedReadTest {
     assertRefusedWith("3 unreachable");
   }
 
+  /** The migration may have ended, and a later write may be only on replicas 2 and 3. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void aJoinerThatHasNotCopiedYetCountsAsEmpty(boolean isMap) {
+  void aJoinerThatHasLostItsDataDoesNotCount(boolean isMap) {
     ReplicaGroup moving = new ReplicaGroup();
     RecordKey key = isMap ? field("a") : single();
     moving.store(key, value("1", 1), 0, 1);
@@ -90,8 +90,7 @@ class FailedReadTest {
     moving.begin(isMap ? SCAN : new Operation.Get(key), joint(List.of(0, 1, 2), List.of(1, 2, 3)));
     moving.settle();
 
-    assertDoesNotThrow(() -> moving.answer());
-    assertEquals(Optional.of(value("1", 1)), moving.stored(3, key));
+    assertTrue(moving.refusal().isNetwork());
   }
 
   @Test

@@ -108,13 +108,12 @@ class ListCoordinationTest {
   }
 
   @Test
-  void duringAMigrationAJoinerCountsAsEmpty() {
+  void duringAMigrationAJoinerCountsUnlessItHasLostItsData() {
     replicas.view = ViewFixture.verifiedInMigration();
     replicas.store(key("k"), VALUE, 0, 1, 2);
-    replicas.incomplete.add(5);
     replicas.stop(3, 4);
     assertEquals(List.of("k?"), listed());
-    replicas.stop(3, 4, 5);
+    replicas.incomplete.add(5);
     assertTrue(replicas.refusalOf(ALL).isNetwork());
   }
 }
