@@ -43,7 +43,7 @@ final class CompareAndSetBugs {
               "byName.put(key.unsure(), key);"),
           bug(
               "aListingHearsAMinority",
-              48,
+              88,
               "ListCoordination",
               "keyspace.replicaCount() / 2",
               "keyspace.replicaCount() - 1"),

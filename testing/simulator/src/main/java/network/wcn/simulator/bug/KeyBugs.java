@@ -27,21 +27,21 @@ final class KeyBugs {
           bug("aRetriedUpdateIsDecidedAgain", 0, "KeyUpdate", "earlier.isPresent()", "false"),
           bug(
               "differingViewsAreNotRead",
-              4,
+              7,
               "KeyViewMerge",
               "view.named().get(index).equals(named.get(index))",
               "true"),
           bug(
               "aWriteAfterAClearIsBackdated",
-              45,
+              25,
               "KeyWrites",
               "? floor : RecordVersion.NONE",
               "? RecordVersion.NONE : RecordVersion.NONE"),
-          bug("aTtlNoteIsIgnored", 9, "TtlNotes", "belongsToMap ? ofMap", "false ? ofMap")
+          bug("aTtlNoteIsIgnored", 18, "TtlNotes", "belongsToMap ? ofMap", "false ? ofMap")
               .under(Hazard.OLDER_HASHES),
           bug(
               "aStringLeavesTheHashThatItReplaces",
-              15,
+              4,
               "KeyUpdate",
               "change.replacesKey()) {\n      return view.hasOnlyExpiredFields()",
               "false) {\n      return view.hasOnlyExpiredFields()"),
@@ -67,14 +67,14 @@ final class KeyBugs {
               .in(THREE_REPLICAS),
           bug(
                   "aRejectedFirstAcceptCounts",
-                  0,
+                  1,
                   "ThreeReplicaCommit",
                   "vote.outbidBy().isNone() &&",
                   "")
               .in(THREE_REPLICAS),
           bug(
                   "oneCommitAcknowledgesAnUpdate",
-                  80,
+                  48,
                   "ThreeReplicaCommit",
                   "context.quorum().isReachedBy(holders)",
                   "isChosen")
@@ -88,11 +88,11 @@ final class KeyBugs {
               .under(Hazard.WRONG_DATABASE_CLOCK),
           bug(
               "aStaleReplicaDecidesThatNothingChanges",
-              2,
+              1,
               "KeyUpdater",
               "guesses.onNearestRead(isUsable);",
               "if (!isUsable && run.isPresent() && run.get().missing().isEmpty()) { state = IDLE; return new UpdateEffect.Finish(run.get().outcomes()); }"),
-          bug("aWatchMissesAnExpiry", 0, "Watch", "millis > snapshot.unixMillis()", "false")
+          bug("aWatchMissesAnExpiry", 1, "Watch", "millis > snapshot.unixMillis()", "false")
               .under(Hazard.WATCHES),
           bug(
                   "aWatchIgnoresALostSession",

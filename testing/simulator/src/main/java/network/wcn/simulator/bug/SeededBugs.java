@@ -354,7 +354,7 @@ public final class SeededBugs {
               .in(FEW_RECORDS),
           bug(
                   "deletesAreNotRepaired",
-                  37,
+                  84,
                   "ReplicaRequest",
                   "case TOMBSTONE -> new Operation.Del(key, header.version());",
                   "case TOMBSTONE -> new Operation.SetExp(key, header.expiration(), header.version());")

@@ -66,9 +66,9 @@ final class VerifiedBugs {
           bug(
               "aRebuildingReplicaCountsAsEmpty",
               5,
-              "ReplicaTally",
-              "!sets.primary().replicas().contains(replica)",
-              "true"),
+              "QuorumRead",
+              "pageOf(ReplicaReply reply) {",
+              "pageOf(ReplicaReply reply) { if (reply.isRefused(network.wcn.domain.operation.Refusal.Kind.REFILLING)) { return Optional.of(new MapPage(java.util.List.of(), false)); }"),
           bug(
               "anyPageFits",
               0,
@@ -95,7 +95,7 @@ final class VerifiedBugs {
               "MIN_VOTES"),
           bug(
               "aMigrationToThreeReplicasIsServed",
-              0,
+              1,
               "VerifiedCoordination",
               "running.target().layout().replicas() == ReplicaSet.MAX_SIZE",
               "true"),
