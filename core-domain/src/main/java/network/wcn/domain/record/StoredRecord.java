@@ -58,6 +58,11 @@ public record StoredRecord(RecordHeader header, Bytes payload) {
     return new StoredRecord(header, Bytes.empty());
   }
 
+  /** Returns the version of a record, or {@link RecordVersion#NONE} if there is none. */
+  public static RecordVersion versionOf(Optional<StoredRecord> record) {
+    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
+  }
+
   /** Returns whether this is a TTL change without its value. */
   public boolean isTtlChange() {
     return header.kind() == PayloadKind.NONE;

@@ -56,7 +56,7 @@ final class CommitRound extends Coordination {
     if (reply.isStored()) {
       holders.add(call.replica());
     } else if (reply.answer().isPresent() && !context.isNative()) {
-      log.writes().forEach((key, write) -> writePlainly(call.replica(), key, write));
+      log.writes().forEach((key, write) -> sendToReference(call.replica(), key, write));
     } else if (reply.isRefused(Refusal.Kind.LACKS_VALUE)) {
       refusal = Refusal.Kind.LACKS_VALUE.refusal();
     } else if (reply.isRefused(Refusal.Kind.DISK_FULL)
@@ -70,7 +70,7 @@ final class CommitRound extends Coordination {
     }
   }
 
-  private void writePlainly(int replica, RecordKey key, StoredRecord write) {
+  private void sendToReference(int replica, RecordKey key, StoredRecord write) {
     if (!isEarlierStep || write.header().kind() == PayloadKind.TOMBSTONE) {
       calls.ask(replica, PLAIN_WRITES, new ReplicaRequest.Repair(key, write));
     }

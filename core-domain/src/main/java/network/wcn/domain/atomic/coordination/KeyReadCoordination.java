@@ -216,16 +216,13 @@ public final class KeyReadCoordination extends ParentCoordination {
     run(
         header,
         unused -> {
-          if (versionOf(header.result().record()).isAfter(versionOf(view.header()))) {
+          if (StoredRecord.versionOf(header.result().record())
+              .isAfter(StoredRecord.versionOf(view.header()))) {
             readUnderBallot();
           } else {
             calls.answer(time.snapshotOf(view, summary.stampOf(view, time.nowMillis())));
           }
         });
-  }
-
-  private static RecordVersion versionOf(Optional<StoredRecord> record) {
-    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
   }
 
   private void awaitClocks() {

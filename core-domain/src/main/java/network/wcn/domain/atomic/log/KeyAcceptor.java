@@ -72,11 +72,8 @@ public record KeyAcceptor(ReplicaRequest.Paxos request, StorageReads database, l
 
   /** Returns the highest ballot that has been promised or accepted, given the record of the log. */
   static RecordVersion promised(MapKey key, Optional<StoredRecord> state, RecordReader stored) {
-    return versionOf(state).max(versionOf(stored.read(KeyLog.promiseKey(key))));
-  }
-
-  private static RecordVersion versionOf(Optional<StoredRecord> record) {
-    return record.map(stored -> stored.header().version()).orElse(RecordVersion.NONE);
+    return StoredRecord.versionOf(state)
+        .max(StoredRecord.versionOf(stored.read(KeyLog.promiseKey(key))));
   }
 
   private StorageResponse vote(RecordVersion outbidBy, Optional<ReplicaMetadata.Promise> promise) {
